@@ -138,7 +138,7 @@ url = "sqlite:custom.db"
 
 [queue.tasks]
 table = "tasks"
-poll_interval = "10ms"
+poll_interval = "50ms"
 max_attempts = 1
 exec = ["sh", "-c", 'read -r word; [ "$word" != fails ] && echo "result <$word>" >&3']
 

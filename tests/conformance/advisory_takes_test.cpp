@@ -14,7 +14,7 @@ CONFORMANCE("C-171", "a row that ends before it is taken is passed over") {
   other->run("BEGIN");
   other->run("UPDATE jobs SET processed_at = " + other->instant(host_now())
              + " WHERE id = " + std::to_string(ended));
-  auto& served = s.serve(s.queue({.poll_interval = 10ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   // Its key is locked, and the take waits for the other client.
   INBOX_UNTIL(s, holders(s, std::to_string(ended)) == 1);
   other->run("COMMIT");
@@ -33,7 +33,7 @@ CONFORMANCE("C-177", "a session whose unlock is not confirmed is closed") {
   if (s.is_sqlite())
     s.db().run("CREATE TABLE custom_locks (name TEXT PRIMARY KEY)");
   s.add();
-  auto& served = s.serve(s.queue({.poll_interval = 10ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 1u);
   INBOX_UNTIL(s, served.snapshot().sessions_lost >= 1);
@@ -62,7 +62,7 @@ CONFORMANCE("C-182", "another key of the same hash delays a row and no more") {
                     + "', 0))";
   const auto other = s.client();
   other->run("SELECT pg_advisory_lock" + hash);
-  auto& served = s.serve(s.queue({.poll_interval = 10ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 5);
   CAF_CHECK_EQUAL(s.seen.size(), 0u);
   other->run("SELECT pg_advisory_unlock" + hash);
@@ -81,7 +81,7 @@ CONFORMANCE("C-185", "a custom fetch reads the rows that were taken, one by one"
   const auto hidden = s.add({.payload = "hidden"});
   const auto shown = s.add();
   auto& served = s.serve(
-    s.queue({.poll_interval = 10ms, .on_decode_failure = drop_it}), ack());
+    s.queue({.poll_interval = 50ms, .on_decode_failure = drop_it}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.of(shown).at(0).attempt, 1u);
   CAF_CHECK_EQUAL(s.seen.size(), 1u);

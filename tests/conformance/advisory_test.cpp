@@ -69,7 +69,7 @@ CONFORMANCE("C-170", "rows of different keys are in work side by side") {
   door gate;
   stand s{where};
   s.add_many(4);
-  s.serve(s.queue({.workers = 4, .poll_interval = 10ms}), after(gate, ack()));
+  s.serve(s.queue({.workers = 4, .poll_interval = 50ms}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 4);
   gate.open();
   INBOX_UNTIL(s, s.count() == 0);
@@ -83,7 +83,7 @@ CONFORMANCE("C-170", "a claim reaches past rows whose key is in work") {
   for (int i = 0; i < 30; ++i)
     s.add({.priority = 1});
   const auto other = s.add({.priority = 2});
-  s.serve(s.queue({.workers = 2, .poll_interval = 10ms}),
+  s.serve(s.queue({.workers = 2, .poll_interval = 50ms}),
           [&](const call& c, context& ctx) {
             if (c.id != other)
               gate.wait(ctx);
@@ -113,7 +113,7 @@ CONFORMANCE("B48", "any key is locked, however long and of whatever letters") {
                                       std::string(63, 'z') + "\xc3\xa9"};
   for (const auto& key : keys)
     s.add({.payload = key});
-  s.serve(s.queue({.workers = 4, .poll_interval = 10ms}),
+  s.serve(s.queue({.workers = 4, .poll_interval = 50ms}),
           [&](const call& c, context&) {
             if (c.payload != same)
               return ack();
@@ -140,7 +140,7 @@ CONFORMANCE("C-173", "a settlement that fails gives its key back") {
   stand s{where};
   const auto id = s.add();
   s.keep_from_ending(id);
-  s.serve(s.queue({.poll_interval = 10ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.logged("rejects the job's outcome") >= 2);
   s.let_end();
   INBOX_UNTIL(s, s.count() == 0);
@@ -152,7 +152,7 @@ CONFORMANCE("C-174", "no transaction is open while a row is in work") {
   door gate;
   stand s{where};
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 10ms}), after(gate, ack()));
+  s.serve(s.queue({.poll_interval = 50ms}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   CAF_CHECK_EQUAL(s.find(id)->attempt.value(), 2); // committed
   s.db().run("UPDATE jobs SET attempt = attempt"); // locks nobody
@@ -170,7 +170,7 @@ CONFORMANCE("C-224", "a batch holds one row of a key") {
   for (const int key : {1, 1, 2, 2, 3})
     s.add({.priority = key});
   std::atomic<std::size_t> first{0};
-  s.serve(s.queue({.batch = 10, .poll_interval = 10ms}), first_batch(first));
+  s.serve(s.queue({.batch = 10, .poll_interval = 50ms}), first_batch(first));
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(first.load(), 3u);
 }
@@ -180,7 +180,7 @@ CONFORMANCE("C-176", "a batch of many keys needs one session") {
   s.sessions = 2;
   s.add_many(5);
   std::atomic<std::size_t> first{0};
-  s.serve(s.queue({.batch = 10, .poll_interval = 10ms}), first_batch(first));
+  s.serve(s.queue({.batch = 10, .poll_interval = 50ms}), first_batch(first));
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(first.load(), 5u);
 }
@@ -189,7 +189,7 @@ CONFORMANCE("C-180", "two services share no row") {
   stand s{where};
   s.add_many(40);
   for (int i = 0; i < 2; ++i)
-    s.serve(s.queue({.workers = 3, .poll_interval = 10ms}), ack());
+    s.serve(s.queue({.workers = 3, .poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 40u);
   CAF_CHECK_EQUAL(s.settlements(), 40);
@@ -207,7 +207,7 @@ CONFORMANCE("C-243", "a lock of the service's own stands for the key's") {
     return lock_of(s, s.key_of(std::to_string(id)));
   };
   CAF_CHECK_EQUAL(s.db().count(of(left).take), 1);
-  s.serve(s.queue({.workers = 2, .poll_interval = 10ms}), after(gate, ack()));
+  s.serve(s.queue({.workers = 2, .poll_interval = 50ms}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   CAF_CHECK_EQUAL(s.seen.of(taken).size(), 1u);
   if (!s.is_sqlite())

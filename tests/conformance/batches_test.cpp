@@ -101,7 +101,7 @@ CONFORMANCE("C-225", "a handler that throws fails every row of its batch") {
   s.add();
   s.add();
   const auto& served = s.serve(
-    s.queue({.batch = 2, .poll_interval = 20ms, .on_failure = retry_it}),
+    s.queue({.batch = 2, .poll_interval = 50ms, .on_failure = retry_it}),
     adapt([&](batch<std::string>&) {
       if (++calls == 1)
         throw std::runtime_error{"out of ink"};
@@ -117,7 +117,7 @@ CONFORMANCE("C-221", "the rows of one claim settle together or not at all") {
   stand s{where};
   s.keep_from_ending(s.add({.payload = "kept"}));
   s.add({.payload = "free"});
-  s.serve(s.queue({.batch = 2, .poll_interval = 20ms}),
+  s.serve(s.queue({.batch = 2, .poll_interval = 50ms}),
           seen.answering([](auto&) {}));
   INBOX_UNTIL(s, s.logged("rejects the job's outcome") >= 2);
   CAF_CHECK_EQUAL(s.count(), 2);

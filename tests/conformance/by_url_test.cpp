@@ -23,7 +23,7 @@ failure refusal_over(stand& s, const std::string& url) {
 CONFORMANCE("C-101", "a database is reached by its URL alone") {
   stand s{where};
   auto& served = s.make_service(any::pool(s.address()));
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   s.add({.payload = "by hand"});
   const auto id = unbox(

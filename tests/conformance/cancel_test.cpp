@@ -53,7 +53,7 @@ CONFORMANCE("O-3", "a handler is told that its row is cancelled and it does not 
   std::atomic<stop_reason> why{stop_reason::none};
   attentive s{where};
   const auto id = s.add();
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}),
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}),
                          [&](const call&, context& about) {
                            never.wait(about);
                            why = about.why();
@@ -74,7 +74,7 @@ CONFORMANCE("O-3", "a row that waits for a worker is finished while others run")
   attentive s{where};
   const auto slow = s.add();
   const auto next = s.add();
-  s.serve(s.queue({.workers = 1, .poll_interval = 20ms}), after(never, ack()));
+  s.serve(s.queue({.workers = 1, .poll_interval = 50ms}), after(never, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   CAF_CHECK(operator_beside{s}.cancel(s.queue(), next)
             == cancel_state::cancelled);
@@ -131,7 +131,7 @@ CONFORMANCE("O-3", "a row of a batch is cancelled and the others come back") {
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 3; ++i)
     ids.push_back(s.add());
-  s.serve(s.queue({.batch = 3, .poll_interval = 20ms}),
+  s.serve(s.queue({.batch = 3, .poll_interval = 50ms}),
           adapt([&](batch<std::string>& rows) {
             if (calls++ > 0)
               return; // all of them are done
@@ -194,7 +194,7 @@ CONFORMANCE("O-3", "a row whose holder died is finished when its lease ends") {
 CONFORMANCE("O-3", "a cancelled job that comes free does not start again") {
   attentive s{where};
   s.request_cancel(operator_beside{s});
-  s.serve(s.queue({.poll_interval = 20ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   s.add({.id = 17, .attempt = 2}); // as its dead process has left it
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 0u);
@@ -205,7 +205,7 @@ CONFORMANCE("O-3", "a new job with the id of a cancelled one is not lost") {
   attentive s{where};
   s.how_served.control_interval = 1h;
   s.request_cancel(operator_beside{s});
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   s.db().run("DELETE FROM inbox_control");
   s.add({.id = 17});
   INBOX_UNTIL(s, s.figures(served).released > 0 || s.count() == 0);

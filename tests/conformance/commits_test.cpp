@@ -64,7 +64,7 @@ CONFORMANCE("C-221", "rows that a commit had no time for are the next to run") {
                  return ack();
                }));
     if (is_session_wanted) // then the trip that gives rows back claims none
-      both.serve(s.queue({.poll_interval = 10ms}, "others"),
+      both.serve(s.queue({.poll_interval = 50ms}, "others"),
                  s.seen.answering(ack()));
     unbox(both.start());
     INBOX_UNTIL(s, s.count() == 0);
@@ -150,7 +150,7 @@ CONFORMANCE("C-221", "a lost session repeats every row of its commit") {
   stand s{where};
   const auto done = s.add();
   const auto slow = s.add();
-  s.serve(s.queue({.commit_every = 10, .poll_interval = 10ms}),
+  s.serve(s.queue({.commit_every = 10, .poll_interval = 50ms}),
           [&](const call& c, context& about) {
             if (c.id == slow)
               gate.wait(about);
@@ -169,7 +169,7 @@ CONFORMANCE("C-221", "a lost session repeats every row of its commit") {
 CONFORMANCE("C-221", "many rows that share commits are each settled once") {
   stand s{where};
   s.add_many(500);
-  s.serve(s.queue({.workers = 4, .commit_every = 50, .poll_interval = 10ms}),
+  s.serve(s.queue({.workers = 4, .commit_every = 50, .poll_interval = 50ms}),
           ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 500u);

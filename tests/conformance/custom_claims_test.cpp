@@ -82,7 +82,7 @@ CONFORMANCE("C-241", "rows come in the order of a custom claim, fetched by the l
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 20; ++i)
     ids.push_back(s.add({.payload = "p" + std::to_string(i)}));
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 20u);
   CAF_CHECK_EQUAL(s.seen.of(ids[7]).at(0).payload, "p7");
@@ -112,7 +112,7 @@ CONFORMANCE("C-241", "a custom claim and a custom fetch go together") {
   const auto first = s.post("one");
   const auto second = s.post("two");
   s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms}),
+    s.queue({.workers = 2, .poll_interval = 50ms}),
     [](const call& c, context&) { return c.attempt < 3 ? retry() : ack(); });
   INBOX_UNTIL(s, s.count() == 0);
   for (const auto id : {first, second}) {
@@ -131,7 +131,7 @@ CONFORMANCE("C-143", "an id whose row the fetch does not find is dropped") {
   const auto bare = s.add();
   const auto next = s.post("again");
   auto& served = s.serve(
-    s.queue({.poll_interval = 20ms, .on_decode_failure = drop_it}), ack());
+    s.queue({.poll_interval = 50ms, .on_decode_failure = drop_it}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 2u);
   CAF_CHECK_EQUAL(s.seen.of(kept).at(0).payload, "hello");
@@ -147,7 +147,7 @@ CONFORMANCE("C-157", "a fetch reads the counted row and the delivery one less") 
   s.fetch();
   const auto id = s.post("hello");
   s.serve(
-    s.queue({.poll_interval = 20ms, .max_attempts = 2, .dead_letter = "dead"}),
+    s.queue({.poll_interval = 50ms, .max_attempts = 2, .dead_letter = "dead"}),
     retry());
   INBOX_UNTIL(s, s.find(id)->group == "dead");
   const auto all = s.seen.of(id);
@@ -160,7 +160,7 @@ CONFORMANCE("C-143", "a missing row is retried with its attempt counted") {
   letters s{where};
   s.fetch();
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 20ms,
+  s.serve(s.queue({.poll_interval = 50ms,
                    .max_attempts = 3,
                    .dead_letter = "dead",
                    .on_decode_failure = retry_it}),
@@ -179,7 +179,7 @@ CONFORMANCE("C-241", "a list is bound where the database can") {
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 10; ++i)
     ids.push_back(s.post("p" + std::to_string(i)));
-  s.serve(s.queue({.poll_interval = 20ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 10u);
   CAF_CHECK(is_in_order(s, s.seen.ids(), true));
@@ -195,7 +195,7 @@ CONFORMANCE("C-143", "a fetch that fails leaves no row taken") {
                        : " AND abs(-9223372036854775807 - (j.id > 0)) = 1";
   s.fetch("j.id = :id", trouble);
   const auto id = s.post("hello");
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.figures(served).failed_claims >= 2);
   CAF_CHECK_EQUAL(s.seen.size(), 0u);
   CAF_CHECK(!s.find(id)->locked_until);
@@ -320,7 +320,7 @@ CONFORMANCE("C-244", "a claim function chooses the rows") {
     if (fetches)
       s.custom.push_back({event::fetch, {}, {}, {}, fetch_letters(s)});
     const std::vector ids{s.add(), s.add(), s.add()};
-    auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+    auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
     INBOX_UNTIL(s, s.figures(served).acked == 3 && s.count() == 0);
     CAF_CHECK_EQUAL(s.seen.ids(),
                     (std::vector<std::int64_t>{ids.rbegin(), ids.rend()}));
@@ -336,7 +336,7 @@ CONFORMANCE("C-244", "a fetch function reads the rows of the library's claim") {
   stand s{where};
   s.custom = {{event::fetch, {}, {}, {}, fetch_letters(s)}};
   const std::vector ids{s.add(), s.add(), s.add()};
-  s.serve(s.queue({.workers = 2, .poll_interval = 20ms}), ack());
+  s.serve(s.queue({.workers = 2, .poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   for (const auto id : ids) {
     CAF_REQUIRE_EQUAL(s.seen.of(id).size(), 1u);
@@ -405,7 +405,7 @@ CONFORMANCE("C-243", "functions lock and unlock keys") {
   const auto taken = s.add();
   const auto free = s.add();
   s.db().run(s.note(s.key_of(std::to_string(taken))));
-  s.serve(s.queue({.poll_interval = 20ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, !s.find(free) && s.notes().size() == 1);
   CAF_CHECK(s.seen.of(taken).empty());
   s.db().run("DELETE FROM notes");

@@ -38,7 +38,7 @@ CONFORMANCE("C-240", "a custom ack marks instead of deleting") {
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 30; ++i)
     ids.push_back(s.add());
-  auto& served = s.serve(s.queue({.workers = 4, .poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.workers = 4, .poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.figures(served).acked == 30);
   CAF_CHECK_EQUAL(s.seen.size(), 30u);
   CAF_CHECK_EQUAL(s.count(), 30);
@@ -57,7 +57,7 @@ CONFORMANCE("C-244", "custom settlements run in the transaction that settles") {
   s.write(event::discard,
           {s.note("'dropped'"), "DELETE FROM " + s.name() + " WHERE id = :id"});
   s.add();
-  s.serve(s.queue({.poll_interval = 20ms}),
+  s.serve(s.queue({.poll_interval = 50ms}),
           [&](const call&, context&) -> outcome {
             switch (s.seen.size()) {
               case 1: return retry();
@@ -93,7 +93,7 @@ CONFORMANCE("C-244", "a custom ack that fails leaves nothing and the row comes b
   s.write(event::ack, {s.note("'first'"), s.note("NULL")});
   const auto id = s.add();
   const auto other = s.add();
-  s.serve(s.queue({.poll_interval = 20ms, .lease = 1s}),
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
           [other](const call& c, context&) {
             return c.id == other ? drop() : ack();
           });
@@ -114,7 +114,7 @@ CONFORMANCE("C-158", "a custom ack runs only while its row is held") {
   s.write(event::ack, {s.note("'acked'")});
   const auto lost = s.add();
   auto& served = s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms, .lease = 60s}),
+    s.queue({.workers = 2, .poll_interval = 50ms, .lease = 60s}),
     after(gate, ack()));
   const auto kept = s.add();
   INBOX_UNTIL(s, s.seen.size() == 2);
@@ -199,7 +199,7 @@ CONFORMANCE("C-244", "a function ends rows in the transaction that settles") {
   std::vector<std::int64_t> ids;
   for (int i = 0; i < 5; ++i)
     ids.push_back(s.add());
-  auto& served = s.serve(s.queue({.workers = 2, .poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.workers = 2, .poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.figures(served).acked == 5);
   CAF_CHECK_EQUAL(s.noted("sent"), 5);
   for (const auto id : ids) {
@@ -223,7 +223,7 @@ CONFORMANCE("C-244", "other ends stay the library's beside a function") {
      }});
   for (int i = 0; i < 4; ++i)
     s.add();
-  s.serve(s.queue({.poll_interval = 20ms}), [](const call& c, context&) {
+  s.serve(s.queue({.poll_interval = 50ms}), [](const call& c, context&) {
     return c.id % 2 == 0 ? ack() : c.attempt == 1 ? retry() : drop("no use");
   });
   INBOX_UNTIL(s, s.count() == 0);
@@ -233,7 +233,7 @@ CONFORMANCE("C-244", "other ends stay the library's beside a function") {
 CONFORMANCE("C-307", "a custom insert writes an outbox's records") {
   recorded s{where};
   s.db().run("ALTER TABLE outbox ADD COLUMN origin varchar(100)");
-  const auto jobs = s.queue({.poll_interval = 20ms});
+  const auto jobs = s.queue({.poll_interval = 50ms});
   s.custom = {{event::insert,
                {},
                {"INSERT INTO " + s.name("outbox")

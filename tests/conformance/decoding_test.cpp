@@ -25,7 +25,7 @@ consteval auto inbox_table(std::type_identity<job>) {
 namespace {
 
 subscription_settings on_decode_failure(failure_policy p) {
-  return {.poll_interval = 20ms, .on_decode_failure = p};
+  return {.poll_interval = 50ms, .on_decode_failure = p};
 }
 
 /// A handler that takes a JSON array of numbers and notes how many it got.
@@ -137,7 +137,7 @@ CONFORMANCE("B31", "a failing handler's text never keeps a row from settling") {
   stand s{where};
   const std::string octets{"\0\xff\xfe", 3};
   const auto id = s.add({.payload = octets});
-  s.serve(s.queue({.poll_interval = 20ms,
+  s.serve(s.queue({.poll_interval = 50ms,
                    .max_attempts = 2,
                    .dead_letter = "dead",
                    .on_failure = retry_it}),

@@ -16,7 +16,7 @@ CONFORMANCE("B08", "an attempt at its type's maximum stays and stops nothing") {
     s.db().run("ALTER TABLE jobs MODIFY attempt smallint NOT NULL DEFAULT 1");
   const auto id = s.add({.attempt = most - 3});
   const auto other = s.add();
-  s.serve(s.queue({.poll_interval = 10ms}), [&](const call& c, context&) {
+  s.serve(s.queue({.poll_interval = 50ms}), [&](const call& c, context&) {
     return c.id == other || s.seen.of(id).size() == 12 ? ack()
                                                        : retry_after(0s);
   });
@@ -37,7 +37,7 @@ CONFORMANCE("B09", "ids beyond 32 and 53 bits work on every path") {
     for (const auto* payload : {"ack", "retry", "later", "drop", "dead"})
       s.add({.payload = payload, .id = id++});
   auto& served = s.serve(s.queue({.workers = 3,
-                                  .poll_interval = 10ms,
+                                  .poll_interval = 50ms,
                                   .lease = 1s,
                                   .max_attempts = 2,
                                   .dead_letter = "dead"}),
@@ -58,7 +58,7 @@ CONFORMANCE("B09", "ids beyond 32 and 53 bits work on every path") {
   CAF_CHECK(served.stop().has_value());
   // One more is in work for longer than its lease and released at the end.
   const auto last = s.add({.id = 9223372036854775807});
-  auto& stopping = s.serve(s.queue({.poll_interval = 10ms, .lease = 1s}),
+  auto& stopping = s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
                            after(gate, cut_short()));
   INBOX_UNTIL(s, s.seen.of(last).size() == 1);
   if (s.is_lease())
@@ -80,7 +80,7 @@ CONFORMANCE("B10", "rows without a group belong to no named queue") {
                "locked_until TEXT, payload BLOB)");
   const auto nobodys = s.add({.group = std::nullopt});
   const auto mine = s.add();
-  auto& served = s.serve(s.queue({.poll_interval = 10ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, !s.find(mine));
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 2);
   CAF_CHECK(s.find(nobodys).has_value());

@@ -57,7 +57,7 @@ CONFORMANCE("B11", "a serializable default loses no settlement") {
   s.session_options = {"default_transaction_isolation=serializable"};
   s.add_many(500);
   for (int i = 0; i < 2; ++i)
-    s.serve(s.queue({.workers = 4, .poll_interval = 10ms, .lease = 10s}),
+    s.serve(s.queue({.workers = 4, .poll_interval = 50ms, .lease = 10s}),
             ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.settlements(), 500);
@@ -69,7 +69,7 @@ CONFORMANCE("B33", "a settlement that fails at first is written in the end") {
   stand s{where};
   s.add_many(4);
   deadlock_thrice(s);
-  s.serve(s.queue({.workers = 4, .poll_interval = 20ms, .lease = 1s}), ack());
+  s.serve(s.queue({.workers = 4, .poll_interval = 50ms, .lease = 1s}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.settlements(), 4);
 }
@@ -125,7 +125,7 @@ CONFORMANCE("B52", "a locked SQLite file delays everything and loses nothing") {
   s.how_connected.busy_timeout = 300ms;
   const auto id = s.add();
   auto& served = s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms, .lease = 8s}),
+    s.queue({.workers = 2, .poll_interval = 50ms, .lease = 8s}),
     [&](const call& c, context& ctx) {
       if (c.id == id)
         gate.wait(ctx);
@@ -154,7 +154,7 @@ CONFORMANCE("B65", "sessions that the server ends are replaced") {
   stand s{where};
   s.add_many(300);
   auto& served = s.serve(
-    s.queue({.workers = 4, .poll_interval = 20ms, .lease = 2s}), ack());
+    s.queue({.workers = 4, .poll_interval = 50ms, .lease = 2s}), ack());
   for (int i = 0; i < 5; ++i) {
     const auto before = s.seen.size();
     s.cut_sessions();
@@ -169,7 +169,7 @@ CONFORMANCE("B65", "a server that is gone for a while is found again") {
   stand s{where};
   network between{s};
   auto& served = s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms, .lease = 2s}), ack());
+    s.queue({.workers = 2, .poll_interval = 50ms, .lease = 2s}), ack());
   s.add();
   INBOX_UNTIL(s, s.count() == 0);
   between.cut();
@@ -193,7 +193,7 @@ CONFORMANCE("B67", "rows that settle while the server is away are not lost") {
   network between{s};
   s.add_many(8);
   auto& served = s.serve(
-    s.queue({.workers = 8, .poll_interval = 20ms, .lease = 2s}),
+    s.queue({.workers = 8, .poll_interval = 50ms, .lease = 2s}),
     after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 8);
   between.cut();
@@ -226,7 +226,7 @@ CONFORMANCE("B68", "a transaction that the server ends gives its row back") {
     return found.at(0).at(0).value();
   };
   auto& served = s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms}),
+    s.queue({.workers = 2, .poll_interval = 50ms}),
     [&](const call& c, context&) {
       if (c.id == id && s.seen.of(id).size() == 1) {
         const auto client = s.client();

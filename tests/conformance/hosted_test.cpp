@@ -155,7 +155,7 @@ CAF_TEST(layers limits and error policies apply to an actor) {
     });
     served.serve(s.queue({.workers = 2,
                           .most_at_once = 1,
-                          .poll_interval = 20ms,
+                          .poll_interval = 50ms,
                           .on_failure = fail_fast,
                           .on_error = {on_actor_error(
                             caf::sec::invalid_argument, drop_it)}}),

@@ -77,7 +77,7 @@ CONFORMANCE("C-212", "a strict level costs no row, and no second run") {
     s.opens = mode;
     s.add_many(200);
     for (int i = 0; i < 2; ++i)
-      s.serve(s.queue({.workers = 3, .poll_interval = 10ms}), ack());
+      s.serve(s.queue({.workers = 3, .poll_interval = 50ms}), ack());
     INBOX_UNTIL(s, s.count() == 0);
     CAF_CHECK_EQUAL(s.settlements(), 200);
     CAF_MESSAGE(to_string(mode) << ": " << s.seen.size() << " runs");
@@ -90,7 +90,7 @@ CONFORMANCE("C-200", "what handlers write at a strict level is there once") {
   s.db().run("CREATE TABLE notes (what bigint)");
   s.add_many(60);
   const auto& served = s.serve(
-    s.queue({.workers = 3, .poll_interval = 10ms, .on_failure = retry_it}),
+    s.queue({.workers = 3, .poll_interval = 50ms, .on_failure = retry_it}),
     writes_with_row(where, [&](const lent_sql& db, context& about) {
       db.row("INSERT INTO " + s.name("notes") + " VALUES ("
              + about.id().to_display() + ")");

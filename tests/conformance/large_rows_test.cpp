@@ -57,7 +57,7 @@ CONFORMANCE("B72", "a payload of 64 MiB arrives byte for byte") {
   std::atomic<int> other = 0;
   const new_row sent{.payload = octets(64 * mebibyte)};
   stand s{where};
-  auto& served = s.serve(s.queue({.poll_interval = 20ms, .lease = 60s}),
+  auto& served = s.serve(s.queue({.poll_interval = 50ms, .lease = 60s}),
                          [&](const delivery& d, context&) -> handled {
                            ++(d.payload() == sent.payload ? same : other);
                            return same + other == 1 ? retry() : ack();
@@ -78,7 +78,7 @@ CONFORMANCE("B72", "a payload larger than the database takes is refused") {
   const std::size_t limit = s.is_mariadb()
                               ? s.db().count("SELECT @@max_allowed_packet")
                               : mebibyte;
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   const auto large = octets(limit + mebibyte);
   const auto why = refusal(served.enqueue("emails", new_row{.payload = large}));
   check_refused(why, errc::too_large);

@@ -47,7 +47,7 @@ CONFORMANCE("C-161", "due times of every form SQLite reads count truly") {
   const auto soon = put("strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '+2 seconds')");
   const auto due = host_now() + 2s - 10ms;
   const auto later = put("datetime('now', '+1 day')");
-  s.serve(s.queue({.poll_interval = 20ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 1);
   CAF_CHECK(s.find(later).has_value());
   CAF_CHECK_EQUAL(s.seen.of(soon).size(), 1u);
@@ -57,7 +57,7 @@ CONFORMANCE("C-161", "due times of every form SQLite reads count truly") {
 CONFORMANCE("C-161", "written times sort as text") {
   stand s{where};
   s.add();
-  s.serve(s.queue({.poll_interval = 10ms}), retry_after(1h));
+  s.serve(s.queue({.poll_interval = 50ms}), retry_after(1h));
   INBOX_UNTIL(s, s.rows()[0].due > host_now());
   const auto text
     = s.db().ask("SELECT retry_after FROM jobs").at(0).at(0).value();
@@ -69,7 +69,7 @@ CONFORMANCE("C-162", "a row that takes no lease is not delivered") {
   const auto kept = s.add();
   s.keep_from_changing(kept);
   s.add_many(5);
-  s.serve(s.queue({.workers = 4, .poll_interval = 10ms}), ack());
+  s.serve(s.queue({.workers = 4, .poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 1);
   CAF_CHECK_EQUAL(s.seen.size(), 5u);
   CAF_CHECK(s.seen.of(kept).empty());

@@ -27,7 +27,7 @@ CONFORMANCE("C-153", "a lease goes on while its handler runs") {
   door gate;
   stand s{where};
   const auto id = s.add();
-  s.serve(s.queue({.workers = 2, .poll_interval = 10ms, .lease = 1s}),
+  s.serve(s.queue({.workers = 2, .poll_interval = 50ms, .lease = 1s}),
           after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   const auto first = s.find(id)->locked_until.value();
@@ -43,9 +43,9 @@ CONFORMANCE("C-153", "rows that wait behind slow handlers keep their lease") {
   stand s{where};
   s.add_many(20);
   s.serve(
-    s.queue({.workers = 2, .prefetch = 20, .poll_interval = 10ms, .lease = 1s}),
+    s.queue({.workers = 2, .prefetch = 20, .poll_interval = 50ms, .lease = 1s}),
     after(gate, ack()));
-  auto& other = s.serve(s.queue({.poll_interval = 10ms, .lease = 1s}),
+  auto& other = s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
                         after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 3);
   const auto begun = host_now();
@@ -158,7 +158,7 @@ CONFORMANCE("B17", "busy handlers longer than their lease run once") {
     return ack();
   };
   const subscription_settings how{
-    .workers = 2, .poll_interval = 10ms, .lease = 1s};
+    .workers = 2, .poll_interval = 50ms, .lease = 1s};
   s.serve(s.queue(how), spin);
   INBOX_UNTIL(s, s.seen.size() == 2);
   s.serve(s.queue(how), spin);

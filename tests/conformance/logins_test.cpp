@@ -223,7 +223,7 @@ CAF_TEST(a callback keeps its state and its failures show no secret) {
 CAF_TEST(liveness fails while logins are refused and recovers with the file) {
   on_both_servers([](stand& s, const rotating_user& user) {
     s.other_url = user.url_with_file();
-    auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+    auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
     const auto probes = unbox(
       monitor::open(served, {.port = 0, .refused_login_limit = 0s}));
     const auto page = unbox(

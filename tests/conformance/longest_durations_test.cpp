@@ -60,7 +60,7 @@ CAF_TEST(a port with the longest lost_after keeps its node) {
 CAF_TEST(a service with the longest control_interval does not poll for pauses) {
   stand s{cell::sqlite_lease};
   s.how_served.control_interval = longest;
-  const auto queue = s.queue({.poll_interval = 20ms});
+  const auto queue = s.queue({.poll_interval = 50ms});
   s.serve(queue, ack());
   CAF_CHECK(operator_beside{s}.pause(queue));
   for (int job = 0; job < 5; ++job) {
@@ -96,7 +96,7 @@ CAF_TEST(the longest resend_after sends an unprocessed record once) {
     ++sent;
     return expected<void>{};
   });
-  shop.serve(s.queue({.poll_interval = 20ms}),
+  shop.serve(s.queue({.poll_interval = 50ms}),
              adapt([](std::string_view) { return ack(); }));
   unbox(shop.start());
   for (int job = 0; job < 5; ++job) {

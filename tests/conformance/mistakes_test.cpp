@@ -47,7 +47,7 @@ CONFORMANCE("X-7", "a row that does not decode goes to the dead letters") {
 CONFORMANCE("X-7", "without dead letters it waits in the table for its mending") {
   stand s{where};
   const auto bad = s.add({.payload = "no array"});
-  const auto& served = s.serve(s.queue({.poll_interval = 10ms}), numbers());
+  const auto& served = s.serve(s.queue({.poll_interval = 50ms}), numbers());
   INBOX_UNTIL(s, s.figures(served).undecodable == 2);
   INBOX_UNTIL(s, s.find(bad)->due > host_now() + 500ms);
   CAF_CHECK_EQUAL(s.settlements(), 0);
@@ -58,7 +58,7 @@ CONFORMANCE("X-7", "without dead letters it waits in the table for its mending")
 CONFORMANCE("X-7", "where the table has no due time it waits in the process") {
   stand s{where, {.retry_after = false, .attempt = false}};
   s.add({.payload = "no array"});
-  const auto& served = s.serve(s.queue({.poll_interval = 10ms}), numbers());
+  const auto& served = s.serve(s.queue({.poll_interval = 50ms}), numbers());
   INBOX_UNTIL(s, s.figures(served).undecodable == 1);
   const auto first = host_now();
   s.add({.payload = "[1]"});
@@ -71,7 +71,7 @@ CONFORMANCE("X-7", "where the table has no due time it waits in the process") {
 CONFORMANCE("X-8", "an interrupted handler costs no attempt") {
   stand s{where};
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 10ms}),
+  s.serve(s.queue({.poll_interval = 50ms}),
           [](const call&, context&) -> handled {
             return refuse(errc::interrupted, "somebody ended it");
           });
@@ -85,7 +85,7 @@ CONFORMANCE("E-1", "why a delivery failed is written with its end") {
   door gate;
   stand s{where, {.processed_at = true, .last_error = true}};
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 10ms}),
+  s.serve(s.queue({.poll_interval = 50ms}),
           [&](const call& c, context& ctx) -> handled {
             if (c.attempt == 1)
               return retry("the mail server is busy");
@@ -121,7 +121,7 @@ CONFORMANCE("E-1", "each failure is a line of the row's history") {
   stand s{where, {.processed_at = true, .history = true}};
   const auto id = s.add();
   s.db().run("UPDATE jobs SET history = '" + std::string(7990, '-') + "\n'");
-  s.serve(s.queue({.poll_interval = 10ms}), [](const call& c, context&) {
+  s.serve(s.queue({.poll_interval = 50ms}), [](const call& c, context&) {
     return c.attempt == 1   ? retry("the mail server is busy")
            : c.attempt == 2 ? retry_after(10ms)
                             : drop("it says no");
@@ -142,7 +142,7 @@ CONFORMANCE("E-1", "a reason that its column cannot spell keeps no row") {
       s.db().run("ALTER TABLE jobs MODIFY " + std::string{column}
                  + " text CHARACTER SET latin1");
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 10ms, .lease = 1s}),
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
           [](const call&, context&) { return drop("\xe4\xb8\xad!"); });
   INBOX_UNTIL(s, s.find(id)->processed_at.has_value());
   CAF_CHECK_EQUAL(s.find(id)->last_error.value(),
@@ -187,7 +187,7 @@ CONFORMANCE("E-2", "a handler past its time-out is told of once") {
 
 CONFORMANCE("X-9", "a dead-letter table that refuses a row runs no handler") {
   stand s{where, {.group = false}};
-  const auto queue = s.queue({.poll_interval = 10ms,
+  const auto queue = s.queue({.poll_interval = 50ms,
                               .lease = 1s,
                               .max_attempts = 2,
                               .dead_letter = s.name("jobs_dead")});
@@ -213,7 +213,7 @@ CONFORMANCE("X-7", "a row that is mended after a refused end runs again") {
   stand s{where};
   const auto id = s.add({.payload = "wrong"});
   s.keep_from_ending(id);
-  s.serve(s.queue({.poll_interval = 10ms, .lease = 1s}), ack());
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}), ack());
   INBOX_UNTIL(s, s.logged("event=ack") >= 1);
   s.db().run("UPDATE jobs SET payload = " + s.db().octets("mended"));
   INBOX_UNTIL(s, s.seen.size() == 2);

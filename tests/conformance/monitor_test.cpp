@@ -68,7 +68,7 @@ std::int64_t server_connections(stand& s) {
 CAF_TEST(a service is ready from its start to its drain) {
   stand s{cell::sqlite_lease};
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   const auto seen = unbox(monitor::open(served, {.port = 0}));
   CAF_CHECK_EQUAL(get(seen, "/health/ready").status, 503);
   CAF_CHECK_EQUAL(get(seen, "/health/live").status, 200);
@@ -192,7 +192,7 @@ CONFORMANCE("C-111", "the monitor and the page stay within the connection limit"
 
 CONFORMANCE("N-1", "a service is not ready while claims fail") {
   stand s{where};
-  const auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  const auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   const auto seen = unbox(monitor::open(served, {.port = 0}));
   CAF_CHECK_EQUAL(get(seen, "/health/ready").status, 200);
   s.db().run("ALTER TABLE jobs RENAME TO gone");

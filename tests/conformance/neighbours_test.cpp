@@ -19,9 +19,9 @@ struct neighbours {
 
   service& serve(handler bad, subscription_settings how = {}) {
     auto& both = s.make_service();
-    both.serve(s.queue({.workers = 2, .poll_interval = 20ms}),
+    both.serve(s.queue({.workers = 2, .poll_interval = 50ms}),
                s.seen.answering(ack()));
-    how.poll_interval = 20ms;
+    how.poll_interval = 50ms;
     both.serve(s.queue(how, "broken", "broken"), std::move(bad));
     unbox(both.start());
     return both;
@@ -110,7 +110,7 @@ CONFORMANCE("N-3", "payloads that never decode hold only their own queue") {
 CONFORMANCE("N-4", "a full database loses no row, and goes on with room") {
   stand s{where};
   s.sessions = 2; // the writer, and one that enqueues
-  auto& served = s.serve(s.queue({.poll_interval = 20ms, .lease = 1s}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}), ack());
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 1);
   // The limit holds for one session alone, so the service's own sets it.
   const auto pages = s.db().count("PRAGMA page_count");
@@ -141,10 +141,10 @@ CONFORMANCE("B69", "the last session stays free whatever shares the pool") {
   s.sessions = 4;
   s.create("more", {.group = false});
   auto& both = s.make_service();
-  both.serve(s.queue({.workers = 4, .poll_interval = 20ms}),
+  both.serve(s.queue({.workers = 4, .poll_interval = 50ms}),
              s.seen.answering(after(gate, ack())));
   both.serve(
-    s.queue({.workers = 4, .batch = 3, .poll_interval = 20ms}, "more", "more"),
+    s.queue({.workers = 4, .batch = 3, .poll_interval = 50ms}, "more", "more"),
     adapt([&](batch<std::string>&) {
       ++batches;
       gate.wait();
@@ -175,12 +175,12 @@ CONFORMANCE("B69", "handlers that enqueue never wait for each other") {
   s.create("more", {.group = false});
   s.add_many(40);
   auto& both = s.make_service();
-  both.serve(s.queue({.workers = 4, .poll_interval = 20ms}),
+  both.serve(s.queue({.workers = 4, .poll_interval = 50ms}),
              s.seen.answering([&](const call&, context&) {
                unbox(both.enqueue("more", new_row{}));
                return ack();
              }));
-  both.serve(s.queue({.workers = 2, .poll_interval = 20ms}, "more", "more"),
+  both.serve(s.queue({.workers = 2, .poll_interval = 50ms}, "more", "more"),
              others.answering(ack()));
   unbox(both.start());
   INBOX_UNTIL(s, s.count() == 0 && others.size() >= 40 && s.count("more") == 0);
@@ -197,7 +197,7 @@ CONFORMANCE("C-133", "more queues than connections settle each job once") {
     const auto name = "queue" + std::to_string(n);
     for (int job = 0; job < 15; ++job)
       s.add({.group = name});
-    served.serve(s.queue({.poll_interval = 20ms}, name),
+    served.serve(s.queue({.poll_interval = 50ms}, name),
                  s.seen.answering([](const call& c, context&) {
                    return c.id % 5 == 0 && c.attempt == 1 ? retry() : ack();
                  }));
@@ -222,7 +222,7 @@ CONFORMANCE("N-2", "queues that never run dry let an idle queue claim") {
                    return retry();
                  }));
   }
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   INBOX_UNTIL(s, runs > 100);
   for (std::size_t added = 1; added <= 3; ++added) {

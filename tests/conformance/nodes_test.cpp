@@ -227,7 +227,7 @@ CAF_TEST(layers limits and an outbox apply to the jobs of nodes) {
       ++*passed;
       return next(d, about);
     });
-  served.serve(y.s.queue({.most_at_once = 1, .poll_interval = 20ms}), *y.port);
+  served.serve(y.s.queue({.most_at_once = 1, .poll_interval = 50ms}), *y.port);
   unbox(served.start());
   for (int i = 0; i < 10; ++i)
     unbox(served.publish({.name = "emails", .partition_key = "one"}));

@@ -31,7 +31,7 @@ CONFORMANCE("B01", "whatever the statistics, a claim takes what was asked") {
   s.add_many(1500);
   auto& served = s.make_service();
   running = &served;
-  served.serve(s.queue({.workers = 5, .prefetch = 5, .poll_interval = 10ms}),
+  served.serve(s.queue({.workers = 5, .prefetch = 5, .poll_interval = 50ms}),
                s.seen.answering([&](const call&, context&) {
                  const auto held = s.figures(*running).held;
                  for (auto m = most.load();
@@ -90,7 +90,7 @@ CONFORMANCE("B06", "a row whose lease ended keeps its priority") {
     {.priority = 0, .attempt = 2, .leased_for = 1500ms});
   for (int i = 0; i < 40; ++i)
     s.add({.priority = 5});
-  s.serve(s.queue({.prefetch = 1, .poll_interval = 10ms}),
+  s.serve(s.queue({.prefetch = 1, .poll_interval = 50ms}),
           [&](const call& c, context& ctx) {
             if (c.id != crashed && s.seen.size() == 5)
               gate.wait(ctx);
@@ -127,7 +127,7 @@ CONFORMANCE("C-234", "two services share a table without sharing a row") {
   stand s{where};
   s.add_many(400);
   for (int i = 0; i < 2; ++i)
-    s.serve(s.queue({.workers = 4, .prefetch = 20, .poll_interval = 10ms}),
+    s.serve(s.queue({.workers = 4, .prefetch = 20, .poll_interval = 50ms}),
             ack());
   INBOX_UNTIL(s, s.count() == 0);
   auto ids = s.seen.ids();

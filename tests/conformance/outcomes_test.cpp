@@ -25,7 +25,7 @@ CONFORMANCE("C-120", "where the table can mark a row it is marked, once") {
   for (const auto& answer : {ack(), drop()}) {
     stand s{where, {.processed_at = true}};
     const auto id = s.add();
-    s.serve(s.queue({.poll_interval = 10ms}), answer);
+    s.serve(s.queue({.poll_interval = 50ms}), answer);
     INBOX_UNTIL(s, s.find(id)->processed_at.has_value());
     CAF_CHECK(!s.find(id)->locked_until);
     // A row that is due behind it: the marked one is not claimed again.
@@ -50,7 +50,7 @@ CONFORMANCE("C-121", "a retry returns at once, and reports the next attempt") {
 CONFORMANCE("C-122", "a delayed retry waits in the table until it is due") {
   stand s{where};
   const auto id = s.add();
-  s.serve(s.queue({.poll_interval = 20ms}), once(retry_after(700ms)));
+  s.serve(s.queue({.poll_interval = 50ms}), once(retry_after(700ms)));
   std::optional<stored> waiting;
   INBOX_UNTIL(s, s.seen.size() == 1 && (waiting = s.find(id))
                    && waiting->attempt == 2 && !waiting->locked_until
@@ -96,7 +96,7 @@ CONFORMANCE("C-126", "the last failing delivery moves the row to its group") {
   for (const auto& answer : {retry(), retry_after(0s)}) {
     stand s{where};
     const auto id = s.add();
-    s.serve(s.queue({.poll_interval = 10ms,
+    s.serve(s.queue({.poll_interval = 50ms,
                      .max_attempts = 3,
                      .dead_letter = "emails.dead"}),
             answer);
@@ -179,7 +179,7 @@ CONFORMANCE("C-132", "a refused settlement is tried again, its handler not") {
   const auto stuck = s.add();
   const auto fine = s.add();
   s.keep_from_ending(stuck);
-  s.serve(s.queue({.poll_interval = 20ms, .lease = 1s}), ack());
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}), ack());
   INBOX_UNTIL(s, !s.find(fine));
   INBOX_UNTIL(s, s.logged("event=ack") >= 2);
   CAF_CHECK(s.find(stuck).has_value());
@@ -196,7 +196,7 @@ CONFORMANCE("C-133", "a row in work is not started twice in one process") {
   door gate;
   stand s{where};
   const auto id = s.add();
-  s.serve(s.queue({.workers = 3, .poll_interval = 10ms, .lease = 2s}),
+  s.serve(s.queue({.workers = 3, .poll_interval = 50ms, .lease = 2s}),
           after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   // Somebody takes the lease off: the row is claimable, and is claimed again.

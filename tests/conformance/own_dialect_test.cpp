@@ -66,7 +66,7 @@ CONFORMANCE("C-245", "a queue runs what its dialect writes and else the driver's
   for (int i = 0; i < 5; ++i)
     ids.push_back(s.add());
   auto& served = s.make_service(pool_of<newest_first>(s));
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.ids(),
@@ -85,7 +85,7 @@ CONFORMANCE("C-245", "a dialect sets up each connection that runs its statements
   stand s{where};
   const auto id = s.add();
   auto& served = s.make_service(pool_of<archiving>(s));
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   INBOX_UNTIL(s, s.figures(served).acked == 1);
   CAF_CHECK_EQUAL(s.find(id).value().group.value(), "archived");

@@ -95,7 +95,7 @@ CONFORMANCE("C-236", "a handler that waits in vain for a client has not begun") 
   s.how_connected.statement_timeout = 1s;
   s.add_many(2);
   const auto& served = s.serve(
-    s.queue({.workers = 2, .poll_interval = 20ms, .handler_pool = 1}),
+    s.queue({.workers = 2, .poll_interval = 50ms, .handler_pool = 1}),
     asks_itself(where, [&](const lent_sql&, context& about) {
       attempts += about.attempt();
       if (++begun == 1)
@@ -113,7 +113,7 @@ CONFORMANCE("C-236", "a handler that waits in vain for a client has not begun") 
 CONFORMANCE("B65", "a handler's client that the server ends is replaced") {
   stand s{where};
   const auto& served = s.serve(
-    s.queue({.poll_interval = 20ms, .lease = 2s}),
+    s.queue({.poll_interval = 50ms, .lease = 2s}),
     asks_itself(where, [](const lent_sql& db, context&) {
       db.own("SELECT 1");
       return ack();
@@ -130,7 +130,7 @@ CONFORMANCE("C-236", "a transaction that a handler leaves open is undone") {
   noted s{where};
   const auto id = s.add();
   std::atomic<int> calls{0};
-  s.serve(s.queue({.poll_interval = 20ms, .on_failure = retry_it}),
+  s.serve(s.queue({.poll_interval = 50ms, .on_failure = retry_it}),
           asks_itself(where, [&](const lent_sql& db, context&) {
             if (++calls > 1)
               return ack();
@@ -150,7 +150,7 @@ CONFORMANCE("B69", "a write that would wait for its own handler is refused") {
   s.how_connected = waits_for_ever;
   std::atomic<int> calls{0};
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms, .on_failure = retry_it}),
+  served.serve(s.queue({.poll_interval = 50ms, .on_failure = retry_it}),
                does_both(where, [&](const lent_sql& db, context&) {
                  if (++calls > 1)
                    return ack();
@@ -176,7 +176,7 @@ CONFORMANCE("B69", "a write that would spoil its own handler's ack is refused") 
   stand s{where};
   std::atomic<int> calls{0};
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms}),
+  served.serve(s.queue({.poll_interval = 50ms}),
                writes_with_row(where, [&](const lent_sql& db, context&) {
                  ++calls;
                  db.row("SELECT count(*) FROM " + s.name());

@@ -100,7 +100,7 @@ CONFORMANCE("C-235", "a row that waits for its key keeps no other key out") {
   const auto second = s.add({.payload = "a", .partition_key = "a"});
   const auto other = s.add({.payload = "b", .partition_key = "b"});
   s.serve(
-    s.queue({.workers = 3, .workers_by_key = true, .poll_interval = 10ms}),
+    s.queue({.workers = 3, .workers_by_key = true, .poll_interval = 50ms}),
     [&](const call& c, context& about) {
       if (c.id == first)
         gate.wait(about);
@@ -118,7 +118,7 @@ CONFORMANCE("C-235", "rows without a key have no order") {
   for (int i = 0; i < 3; ++i)
     s.add();
   s.serve(
-    s.queue({.workers = 3, .workers_by_key = true, .poll_interval = 10ms}),
+    s.queue({.workers = 3, .workers_by_key = true, .poll_interval = 50ms}),
     after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 3);
   gate.open();
@@ -147,7 +147,7 @@ CONFORMANCE("C-235", "batches keep the order of each key") {
   s.serve(s.queue({.workers = 3,
                    .batch = 5,
                    .workers_by_key = true,
-                   .poll_interval = 10ms}),
+                   .poll_interval = 50ms}),
           adapt([&](batch<std::string>& rows) {
             const std::lock_guard lock{mutex};
             for (const auto& item : rows) {

@@ -119,9 +119,9 @@ CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another
   s.how_connected = waits_for_ever;
   s.create("letters", {});
   auto& both = s.make_service();
-  both.serve(s.queue({.poll_interval = 20ms}, "letters", "letters"),
+  both.serve(s.queue({.poll_interval = 50ms}, "letters", "letters"),
              s.seen.answering(ack()));
-  both.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  both.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(both.start());
   s.let_time_pass();
   const auto migration = s.client();
@@ -136,7 +136,7 @@ CONFORMANCE("O-2", "a locked table hides neither a pause nor the rows of another
 
 CONFORMANCE("O-2", "a probe is the poll of a quiet queue") {
   attentive s{where};
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   const auto has_stopped_claiming = [&] {
     const auto before = s.figures(served).claims;
     s.let_time_pass();

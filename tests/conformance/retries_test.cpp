@@ -20,7 +20,7 @@ CONFORMANCE("B07", "a snoozed row waits in the table and spends no attempt") {
   stand s{where, {.last_error = true}};
   const auto id = s.add();
   const auto& served = s.serve(
-    s.queue({.poll_interval = 20ms}), [&](const call&, context&) {
+    s.queue({.poll_interval = 50ms}), [&](const call&, context&) {
       return s.seen.size() == 1 ? snooze(700ms, "they are closed") : ack();
     });
   std::optional<stored> waiting;
@@ -41,7 +41,7 @@ CONFORMANCE("B07", "a hundred snoozes do not bring a row to its cap") {
   stand s{where};
   s.add({.attempt = 3});
   s.serve(
-    s.queue({.poll_interval = 10ms, .max_attempts = 3, .dead_letter = "dead"}),
+    s.queue({.poll_interval = 50ms, .max_attempts = 3, .dead_letter = "dead"}),
     [&](const call&, context&) {
       return s.seen.size() <= 100 ? snooze(0s) : ack();
     });
@@ -131,7 +131,7 @@ CONFORMANCE("E-3", "a failing row that has grown too old is given up") {
   const auto old = s.add({.age = 2h});
   const auto fresh = s.add();
   s.serve(
-    s.queue({.poll_interval = 10ms, .max_age = 1h, .dead_letter = "dead"}),
+    s.queue({.poll_interval = 50ms, .max_age = 1h, .dead_letter = "dead"}),
     [&](const call& c, context&) {
       return c.id == old || s.seen.of(fresh).size() == 1 ? retry() : ack();
     });
@@ -146,7 +146,7 @@ CONFORMANCE("E-4", "what fits an exception goes before the policy for all") {
   s.add({.payload = "nowhere"});
   s.add({.payload = "busy"});
   const auto& served = s.serve(
-    s.queue({.poll_interval = 10ms,
+    s.queue({.poll_interval = 50ms,
              .on_failure = retry_by(fixed{0s}),
              .on_error = {on<bad_address>(drop_it)}}),
     adapt([](std::string_view to, context& about) {

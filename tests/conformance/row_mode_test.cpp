@@ -77,7 +77,7 @@ struct orders : stand {
     if (is_advisory())
       spec.lock_key = key_of("{order_id}", spec.name);
     spec.custom = custom;
-    how.poll_interval = 20ms;
+    how.poll_interval = 50ms;
     return {"packing", unbox(table::make(std::move(spec))), how};
   }
 

@@ -9,7 +9,7 @@ CONFORMANCE("C-290", "a drained service finishes its work and claims no more") {
   stand s{where};
   s.add_many(30);
   auto& served = s.serve(
-    s.queue({.workers = 3, .prefetch = 10, .poll_interval = 10ms}),
+    s.queue({.workers = 3, .prefetch = 10, .poll_interval = 50ms}),
     after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 3);
   served.drain();
@@ -53,7 +53,7 @@ CONFORMANCE("C-160", "a drain longer than the lease keeps the row") {
   auto& served = s.serve(s.queue({.lease = 1s}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   served.drain();
-  s.serve(s.queue({.poll_interval = 10ms, .lease = 1s}),
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
           others.answering(ack()));
   const auto begun = host_now();
   INBOX_UNTIL(s, s.find(id)->locked_until > begun + 3s);

@@ -50,7 +50,7 @@ CONFORMANCE("C-100", "a service that may wait starts when the database comes") {
     std::filesystem::rename(file, file + ".away");
   }
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   auto started = std::async(std::launch::async, [&] { return served.start(); });
   CAF_CHECK(started.wait_for(900ms) == std::future_status::timeout);
   if (between)
@@ -75,7 +75,7 @@ CONFORMANCE("C-100", "a start that waits outlives a connection lost in its check
     s.other_url = s.over_tcp(between.port());
     between.arm(fault::cut_before, word);
     auto& served = s.make_service();
-    served.serve(s.queue({.poll_interval = 10ms}), s.seen.answering(ack()));
+    served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
     served.schedule("@yearly", {.name = "emails"}, {.name = "reports"});
     served.ingest(shared_source{std::make_shared<empty_source>()}, s.queue());
     auto started = std::async(std::launch::async,
@@ -229,7 +229,7 @@ CONFORMANCE("C-113", "a failed insert names queue and table") {
 
 CONFORMANCE("C-115", "failed claims are a second apart and end by themselves") {
   stand s{where};
-  auto& served = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 2);
   s.db().run("ALTER TABLE jobs RENAME TO away");
   std::vector<time_point> failed;

@@ -124,7 +124,7 @@ struct order_stand : standard_stand {
 
   job_queue<order> orders{"q", name("inbox_jobs")};
   subscription_settings settings{
-    .workers = 4, .poll_interval = 10ms, .max_attempts = 1};
+    .workers = 4, .poll_interval = 50ms, .max_attempts = 1};
 };
 
 bool has_problem(const service& served, std::string_view part) {

@@ -114,7 +114,7 @@ CONFORMANCE("F09", "a zero date is no due time and nobody's lease") {
   s.db().run("UPDATE jobs SET retry_after = '0000-00-00 00:00:00'");
   if (s.is_lease())
     s.db().run("UPDATE jobs SET locked_until = '0000-00-00 00:00:00'");
-  s.serve(s.queue({.poll_interval = 10ms}), ack());
+  s.serve(s.queue({.poll_interval = 50ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.size(), 3u);
 }

@@ -28,7 +28,7 @@ subscription describing(const stand& s, const table_column& c) {
 /// A queue without groups, whose rows die at their first failure.
 subscription mortal(stand& s) {
   auto q = s.queue(
-    {.poll_interval = 10ms, .max_attempts = 1, .dead_letter = s.name("dead")});
+    {.poll_interval = 50ms, .max_attempts = 1, .dead_letter = s.name("dead")});
   s.create(q);
   return q;
 }

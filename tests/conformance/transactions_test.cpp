@@ -24,7 +24,7 @@ CONFORMANCE("C-591", "what a handler writes is undone by every other outcome") {
   noted s{where};
   const auto later = s.add({.payload = "later"});
   const auto dropped = s.add({.payload = "drop"});
-  s.serve(s.queue({.poll_interval = 20ms}),
+  s.serve(s.queue({.poll_interval = 50ms}),
           writes_with_row(where, [&](const lent_sql& db, context& about) {
             db.row(s.note(std::to_string(about.attempt())));
             if (about.id().as_integer() == dropped)
@@ -40,7 +40,7 @@ CONFORMANCE("C-591", "what a handler writes is undone by every other outcome") {
 CONFORMANCE("C-200", "a handler that throws leaves nothing, and is tried again") {
   noted s{where};
   s.add();
-  s.serve(s.queue({.poll_interval = 20ms, .on_failure = retry_it}),
+  s.serve(s.queue({.poll_interval = 50ms, .on_failure = retry_it}),
           writes_with_row(where, [&](const lent_sql& db, context& about) {
             db.row(s.note(std::to_string(about.attempt())));
             if (about.attempt() == 1)
@@ -57,7 +57,7 @@ CONFORMANCE("C-595", "an ack that is refused undoes the handler's writes") {
   s.db().run("CREATE TABLE receipts (job bigint NOT NULL, "
              " FOREIGN KEY (job) REFERENCES jobs (id))");
   std::atomic<int> calls{0};
-  s.serve(s.queue({.poll_interval = 20ms, .on_failure = retry_it}),
+  s.serve(s.queue({.poll_interval = 50ms, .on_failure = retry_it}),
           writes_with_row(where, [&](const lent_sql& db, context&) {
             db.row(s.note("call"));
             if (++calls == 1)
@@ -76,7 +76,7 @@ CONFORMANCE("C-200", "an ack is refused once the server has undone the writes") 
   noted s{where};
   s.add();
   std::atomic<int> calls{0};
-  s.serve(s.queue({.poll_interval = 20ms}),
+  s.serve(s.queue({.poll_interval = 50ms}),
           writes_with_row(where, [&](const lent_sql& db, context&) {
             db.row(s.note("call"));
             if (++calls == 1) {
@@ -94,7 +94,7 @@ CONFORMANCE("C-200", "a failed statement costs a retry and no refusal") {
   noted s{where};
   s.add_many(30);
   s.serve(
-    s.queue({.workers = 4, .poll_interval = 20ms, .on_failure = retry_it}),
+    s.queue({.workers = 4, .poll_interval = 50ms, .on_failure = retry_it}),
     writes_with_row(where, [&](const lent_sql& db, context& about) {
       if (about.attempt() == 1)
         db.row("SELECT nothing FROM nowhere");
@@ -151,14 +151,14 @@ CONFORMANCE("C-598", "a row in a handler's transaction is nobody else's") {
   noted s{where};
   const auto id = s.add();
   std::atomic<int> calls{0};
-  s.serve(s.queue({.poll_interval = 20ms, .lease = 1s}),
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
           writes_with_row(where, [&](const lent_sql& db, context&) {
             ++calls;
             db.row(s.note("sent"));
             std::this_thread::sleep_for(2500ms); // longer than the lease
             return ack();
           }));
-  s.serve(s.queue({.poll_interval = 20ms, .lease = 1s}),
+  s.serve(s.queue({.poll_interval = 50ms, .lease = 1s}),
           writes_with_row(where, [&](const lent_sql&, context&) {
             ++calls;
             return ack();

@@ -15,7 +15,7 @@ using namespace inbox::test;
 CAF_TEST(a service shows the queues that it serves) {
   stand s{cell::sqlite_lease};
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   const auto page = unbox(
     ui::open(s.make_pool(), served.queues(), {.port = 0}));
@@ -29,7 +29,7 @@ CAF_TEST(a service shows the queues that it serves) {
 CAF_TEST(a service tells its page how quickly rows are finished) {
   stand s{cell::sqlite_lease};
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   unbox(served.start());
   const auto page = unbox(ui::open(
     s.make_pool(), served.queues(),

@@ -51,7 +51,7 @@ CAF_TEST(B46 a pool by session serves every form and its announcements) {
     stand s{form};
     s.other_url = through("session");
     s.listen_notify = true;
-    drain(s, 60, {.workers = 4, .poll_interval = 20ms});
+    drain(s, 60, {.workers = 4, .poll_interval = 50ms});
     auto& woken = s.serve(s.queue({.poll_interval = 1h}), ack());
     INBOX_UNTIL(s, s.figures(woken).empty_claims >= 1);
     unbox(woken.enqueue("emails", {.payload = "x"}));
@@ -82,7 +82,7 @@ CAF_TEST(B47 eight workers drain two sessions by transaction) {
   for (const auto form : {cell::postgres_lease, cell::postgres_row_lock}) {
     by_transaction s{form};
     s.sessions = 9;
-    drain(s, 200, {.workers = 8, .prefetch = 40, .poll_interval = 20ms});
+    drain(s, 200, {.workers = 8, .prefetch = 40, .poll_interval = 50ms});
   }
 }
 
@@ -92,7 +92,7 @@ CAF_TEST(B47 every outcome works by transaction) {
     for (int i = 0; i < 6; ++i)
       s.add({.payload = std::to_string(i)});
     s.serve(s.queue({.workers = 2,
-                     .poll_interval = 20ms,
+                     .poll_interval = 50ms,
                      .max_attempts = 3,
                      .dead_letter = "dead"}),
             [](const call& c, context&) {
@@ -113,7 +113,7 @@ CAF_TEST(B47 what a handler prepares runs by transaction) {
     s.db().run("CREATE TABLE notes (n int)");
     s.add_many(40);
     const auto add = "INSERT INTO " + s.name("notes") + " VALUES ";
-    s.serve(s.queue({.workers = 4, .poll_interval = 20ms}),
+    s.serve(s.queue({.workers = 4, .poll_interval = 50ms}),
             adapt([add](const std::string&, transaction<postgres_db>& in) {
               postgres::exec_prepared(in, add + "($1)", 1);
               postgres::exec_prepared(in, add + "($1 * 10)", 1);
@@ -128,7 +128,7 @@ CAF_TEST(B64 statements without names follow a change of types) {
     by_transaction s{form};
     s.db().run("ALTER TABLE jobs ALTER id TYPE int");
     s.add();
-    s.serve(s.queue({.poll_interval = 20ms}), ack());
+    s.serve(s.queue({.poll_interval = 50ms}), ack());
     INBOX_UNTIL(s, s.count() == 0);
     // The pooler's connections keep the audit trigger's plan for the old type.
     s.db().run(
@@ -150,9 +150,9 @@ CAF_TEST(B46 locks of a session and LISTEN are refused by transaction) {
 
 CAF_TEST(B47 a pool by transaction keeps no setting and no name of ours) {
   by_transaction s{cell::postgres_lease};
-  drain(s, 20, {.workers = 4, .poll_interval = 20ms});
+  drain(s, 20, {.workers = 4, .poll_interval = 50ms});
   s.how_served.control_interval = 20ms; // so that probes find the rows
-  auto& probed = s.serve(s.queue({.poll_interval = 20ms}), ack());
+  auto& probed = s.serve(s.queue({.poll_interval = 50ms}), ack());
   s.trickle({.due_in = 100ms});
   s.stop(probed);
   const auto beside = s.make_pool();

@@ -98,7 +98,7 @@ CAF_TEST(a column that a lease extension changes outdates no outcome) {
                   {.name = "locked_until", .role = column_role::locked_until}};
   place.serve({.name = "stamped",
                .description = unbox(table::make(std::move(spec))),
-               .settings = {.poll_interval = 20ms, .lease = trouble_lease}},
+               .settings = {.poll_interval = 50ms, .lease = trouble_lease}},
               ack());
   const auto rejections = [&place] {
     return place.logged("rejects the job's outcome");
@@ -185,7 +185,7 @@ CAF_TEST(a rejected claim stops no other job where connections hold the jobs) {
     place.add({.payload = "odd", .id = 1});
     place.add({.payload = "fine", .id = 2});
     application.begin("id = 1");
-    place.serve(place.queue({.poll_interval = 10ms}), ack());
+    place.serve(place.queue({.poll_interval = 50ms}), ack());
     INBOX_UNTIL(place, place.count() == 1);
     CAF_CHECK_EQUAL(place.logged("id=1 write=claim"), 1U);
     application.end_after(0s);

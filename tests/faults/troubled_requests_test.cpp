@@ -44,7 +44,7 @@ struct request_stand : standard_stand {
     sessions = trouble_connections;
     ledger::reports_table() = name("inbox_jobs");
     server = &make_service();
-    server->serve(actors, {.poll_interval = 20ms, .lease = trouble_lease});
+    server->serve(actors, {.poll_interval = 50ms, .lease = trouble_lease});
     server->serve(standard(), seen.answering(ack_with("1")));
     unbox(server->start());
   }

@@ -171,7 +171,7 @@ CAF_TEST(a blocked local actor is replaced and costs other jobs no attempt) {
   server.serve(
     place.jobs,
     supervised([&] { return system.spawn<caf::detached>(blocking); }),
-    {.workers = 4, .poll_interval = 20ms, .timeout = 1s, .max_attempts = 1});
+    {.workers = 4, .poll_interval = 50ms, .timeout = 1s, .max_attempts = 1});
   unbox(server.start());
   place.await_end();
   CAF_CHECK_EQUAL(place.jobs_where("status = 'done'"), 10);
@@ -201,7 +201,7 @@ CAF_TEST(a job in the mailbox of a blocked actor that stays runs only once) {
   const auto actor = system.spawn<caf::detached>(blocking);
   server.serve(
     place.jobs, actor,
-    {.workers = 4, .poll_interval = 20ms, .timeout = 6s, .max_attempts = 1});
+    {.workers = 4, .poll_interval = 50ms, .timeout = 6s, .max_attempts = 1});
   unbox(server.start());
   INBOX_UNTIL(place, place.logged("does not respond") > 0);
   stuck.open();
@@ -237,7 +237,7 @@ CAF_TEST(after one end of an actor its jobs run together again) {
   place.add_backlog("", open_jobs);
   auto& server = place.make_service();
   server.serve(place.jobs, supervised([&] { return system.spawn(gathering); }),
-               {.workers = open_jobs, .poll_interval = 20ms});
+               {.workers = open_jobs, .poll_interval = 50ms});
   unbox(server.start());
   INBOX_UNTIL(
     place, std::cmp_equal(place.jobs_where("status = 'done' AND attempts = 1"),

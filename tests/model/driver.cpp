@@ -115,7 +115,7 @@ private:
     const auto version = command.at("version").get<int>();
     const subscription_settings settings{
       .workers = command.value("workers", 1U),
-      .poll_interval = 10ms,
+      .poll_interval = 25ms,
       .on_failure = retry_by(fixed{.wait = 1ms}),
       .direct_requests = command.value("direct", true)};
     auto& server = *(

@@ -144,7 +144,7 @@ class Contract:
         cls.url, cls.options = cls.create_database()
         (cls.project.folder / "inboxctl.toml").write_text(
             '[database]\nurl = "${URL}"\n[standard_table]\nworkers = 4\n'
-            'poll_interval = "20ms"\nmax_attempts = 1\n')
+            'poll_interval = "50ms"\nmax_attempts = 1\n')
         cls.start("migrate").finish()
         cls.start("serve", "q", "--exec", "sh", "-c", HANDLER)
         cls.producers = [cls.connect(PythonClient), cls.connect(NodeClient)]

@@ -92,7 +92,7 @@ class Project(contextlib.ExitStack):
     def configure(self, *lines):
         (self.folder / "inboxctl.toml").write_text("\n".join([
             '[database]\nurl = "sqlite:jobs.db"',
-            '[standard_table]\npoll_interval = "20ms"', *lines, ""]))
+            '[standard_table]\npoll_interval = "50ms"', *lines, ""]))
 
     def start(self, *arguments, **environment):
         process = Process(self.folder, arguments, environment)

@@ -47,13 +47,13 @@ public:
 
   subscription bare(subscription_settings settings = {},
                     bool fifo = false) const {
-    settings.poll_interval = 20ms;
+    settings.poll_interval = 50ms;
     return respelt(queue(settings), "", "jobs", fifo);
   }
 
   subscription qualified(subscription_settings settings = {},
                          bool fifo = false) const {
-    settings.poll_interval = 20ms;
+    settings.poll_interval = 50ms;
     return is_sqlite() ? respelt(queue(settings), "main", "JOBS", fifo)
                        : respelt(queue(settings), schema(), "jobs", fifo);
   }

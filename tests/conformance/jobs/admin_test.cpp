@@ -18,7 +18,7 @@ constexpr shape full{
 
 subscription with_dead(const stand& s, const std::string& name = "emails") {
   return s.queue(
-    {.poll_interval = 20ms, .max_attempts = 3, .dead_letter = "dead"}, name);
+    {.poll_interval = 50ms, .max_attempts = 3, .dead_letter = "dead"}, name);
 }
 
 void finish(stand& s, std::int64_t id, duration ago) {
@@ -166,7 +166,7 @@ CONFORMANCE("admin", "it adds, redrives, moves, releases and prunes jobs") {
 CONFORMANCE("admin", "it pauses, resumes and cancels for a running service") {
   door never;
   stand s{where};
-  const auto queue = s.queue({.poll_interval = 20ms});
+  const auto queue = s.queue({.poll_interval = 50ms});
   admin api{s.make_pool()};
   const auto waiting = s.add();
   const auto running = s.add();

@@ -149,7 +149,7 @@ CAF_TEST(a workflow that has begun is neither replaced nor expired) {
 CONFORMANCE("U-20", "a finished job gives its key to a replacement") {
   stand s{where, {.processed_at = true, .unique_key = true}};
   admin api{s.make_pool()};
-  const auto queue = s.queue({.poll_interval = 10ms});
+  const auto queue = s.queue({.poll_interval = 50ms});
   const auto add = [&](const char* payload) {
     const new_row job{.payload = payload,
                       .unique_key = "page",

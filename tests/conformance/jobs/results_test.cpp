@@ -60,7 +60,7 @@ struct family_stand : stand {
 
   subscription jobs(const std::string& queue = "work",
                     std::uint32_t workers = 1) const {
-    subscription_settings settings{.workers = workers, .poll_interval = 20ms};
+    subscription_settings settings{.workers = workers, .poll_interval = 50ms};
     settings.max_attempts = 2;
     settings.on_failure = retry_it;
     if (spec.status_values.discarded.is_null())

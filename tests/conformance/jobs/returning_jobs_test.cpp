@@ -67,7 +67,7 @@ CAF_TEST(a limit does not renew the deadline) {
   s.how_served.clock = [&ahead] { return host_now() + ahead.load(); };
   for (int count = 0; count < 2; ++count)
     s.add({.due_in = -9h, .partition_key = "key"});
-  auto queue = s.queue({.workers = 2, .poll_interval = 20ms});
+  auto queue = s.queue({.workers = 2, .poll_interval = 50ms});
   queue.settings.expires_after = 10h;
   queue.settings.most_at_once = 1;
   s.serve(queue, [&gate](const call&, context& about) {

@@ -28,7 +28,7 @@ public:
 
   subscription queue() const {
     return stand_.queue({.workers = 3,
-                         .poll_interval = 10ms,
+                         .poll_interval = 50ms,
                          .lease = 2s,
                          .max_attempts = last_attempt,
                          .dead_letter = stand_.name("dead")});
@@ -256,7 +256,7 @@ CONFORMANCE("B64", "a queue stops while a column that it needs is missing") {
 
 CONFORMANCE("B64", "a change that no statement notices stops the queue too") {
   stand s{where, {.unique_key = true}};
-  auto& served = s.serve(s.queue({.poll_interval = 10ms}), ack());
+  auto& served = s.serve(s.queue({.poll_interval = 50ms}), ack());
   s.db().run(s.is_mariadb() ? "DROP INDEX jobs_unique ON jobs"
                             : "DROP INDEX jobs_unique");
   INBOX_UNTIL(s, s.logged("has no unique index", log_level::error) > 0);

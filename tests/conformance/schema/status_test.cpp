@@ -41,7 +41,7 @@ table_spec tasks(const stand& s,
 }
 
 subscription queue_of(table_spec spec, subscription_settings settings = {}) {
-  settings.poll_interval = 20ms;
+  settings.poll_interval = 50ms;
   return {.name = "emails",
           .description = unbox(table::make(std::move(spec))),
           .settings = std::move(settings)};

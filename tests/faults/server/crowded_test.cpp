@@ -24,7 +24,7 @@ struct crowd : on_postgres {
   }
 
   subscription queue() const {
-    return s.queue({.workers = 2, .poll_interval = 20ms, .lease = 3s});
+    return s.queue({.workers = 2, .poll_interval = 50ms, .lease = 3s});
   }
 
   /// The services get a role of their own.

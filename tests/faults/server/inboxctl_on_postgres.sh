@@ -30,7 +30,7 @@ queue() {
   cat <<TOML
 [queue.$1]
 table = "$1"
-poll_interval = "20ms"
+poll_interval = "50ms"
 exec = ["sh", "-c", '''$2''']
 ${3-}
 [queue.$1.columns]

@@ -194,7 +194,7 @@ CAF_TEST(B65 a service may start before its server) {
   own.server.stop(ending::fast);
   s.how_served.wait_for_database = true;
   auto& served = s.make_service();
-  served.serve(s.queue({.poll_interval = 20ms}), s.seen.answering(ack()));
+  served.serve(s.queue({.poll_interval = 50ms}), s.seen.answering(ack()));
   auto started = std::async(std::launch::async, [&] { return served.start(); });
   INBOX_UNTIL(s, s.logged(outage) == 1);
   own.server.start();

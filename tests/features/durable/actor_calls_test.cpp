@@ -270,7 +270,7 @@ CAF_TEST(actors that stop their service wait for no other handler) {
     };
     unbox(shop.server
             ->serve(machines_of(shop, {.max_attempts = 1000}), fails,
-                    {.poll_interval = 10ms, .on_failure = fail_fast})
+                    {.poll_interval = 50ms, .on_failure = fail_fast})
             .start());
     unbox(shop.helpers.enqueue(*shop.server, "slow"));
     bank::await_jobs(shop, 1, "status = 'running'");

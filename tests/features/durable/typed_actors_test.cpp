@@ -63,7 +63,7 @@ sums sums_in(const workflow_shop& shop) {
 sums serve_sums(workflow_shop& shop) {
   shop.server->serve(
     sums_in(shop),
-    {.poll_interval = 10ms, .on_failure = retry_by(backoff{.first = 1ms})});
+    {.poll_interval = 50ms, .on_failure = retry_by(backoff{.first = 1ms})});
   unbox(shop.server->start());
   return sums_in(shop);
 }
@@ -279,7 +279,7 @@ CAF_TEST(a reply outlasts a replay and is dropped with a failed attempt) {
     std::atomic<int> runs = 0;
     shop.server->serve(
       shop.jobs.to_subscription(
-        {.poll_interval = 10ms, .on_failure = retry_by(backoff{.first = 1ms})}),
+        {.poll_interval = 50ms, .on_failure = retry_by(backoff{.first = 1ms})}),
       [&runs](int total, steps& s) {
         return typed::slow_counter(runs, total, s);
       });

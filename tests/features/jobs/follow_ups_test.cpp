@@ -58,7 +58,7 @@ void check_refusal_is_isolated(site& at, subscription_settings settings,
   const auto logged = at.logged("cannot insert a follow-up into");
   const auto bad = at.add({.payload = "bad"});
   at.add_many(5);
-  settings.poll_interval = 20ms;
+  settings.poll_interval = 50ms;
   auto& server = at.serve(at.queue(settings), labelling(at, needs));
   INBOX_UNTIL(at, at.count() == 1
                     && at.logged("cannot insert a follow-up into") > logged);
@@ -148,7 +148,7 @@ CAF_TEST(follow ups commit with the ack or not at all) {
 CAF_TEST(a refused commit is repeated without the handler) {
   site at{cell::sqlite_advisory};
   at.add();
-  at.serve(at.queue({.poll_interval = 20ms}),
+  at.serve(at.queue({.poll_interval = 50ms}),
            ack().then(at.labels, "x").then(at.missing, "x"));
   INBOX_UNTIL(at, at.logged("cannot insert a follow-up into missing_jobs") > 0);
   unbox(admin{at.make_pool()}.migrate("missing_jobs"));
@@ -177,7 +177,7 @@ CAF_TEST(a mistake fails the attempt and gives its reason) {
     return message.name == "secret" ? refuse(errc::no_route, "not allowed")
                                     : next(message);
   });
-  server.serve(at.queue({.poll_interval = 10ms}),
+  server.serve(at.queue({.poll_interval = 50ms}),
                adapt([mistakes](const text& job) { return mistakes.at(job); }));
   unbox(server.start());
   for (const auto& mistake : mistakes) {

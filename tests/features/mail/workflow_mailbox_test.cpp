@@ -126,7 +126,7 @@ CAF_TEST(each round has its own idempotency keys and its own attempts) {
     const stops_first guard{at};
     const auto id = at.add("");
     at.server->serve(
-      at.jobs.to_subscription({.poll_interval = 10ms,
+      at.jobs.to_subscription({.poll_interval = 50ms,
                                .max_attempts = 2,
                                .on_failure = retry_by(backoff{.first = 1ms})}),
       workflow_handler{[&keys](text round, steps& s) -> workflow<text> {

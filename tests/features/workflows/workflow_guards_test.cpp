@@ -164,7 +164,7 @@ void repeat_a_token(shop& at, const text& stall_at, bool has_step) {
     co_await s.sleep("nap", 1h);
   };
   const subscription_settings one_job{
-    .prefetch = 1, .poll_interval = 10ms, .lease = 1h};
+    .prefetch = 1, .poll_interval = 50ms, .lease = 1h};
   at.restart();
   const stops_first guard{at};
   const auto id = at.add("first");

@@ -79,7 +79,7 @@ inline machines machines_of(const workflow_shop& shop,
 }
 
 inline subscription_settings quick_settings() {
-  return {.poll_interval = 10ms, .on_failure = retry_by(fixed{.wait = 1ms})};
+  return {.poll_interval = 50ms, .on_failure = retry_by(fixed{.wait = 1ms})};
 }
 
 /// Serves the script until it ends, which is before what the script refers to.

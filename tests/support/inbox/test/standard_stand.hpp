@@ -23,7 +23,7 @@ struct standard_stand : stand {
 
   /// Also creates the indexes that the settings need.
   subscription standard(subscription_settings settings = {}) {
-    settings.poll_interval = 20ms;
+    settings.poll_interval = 50ms;
     auto queue = unbox(jobs.to_subscription(std::move(settings)));
     unbox(api.create_tables(queue));
     return queue;

@@ -39,7 +39,7 @@ inline subscription create_deleting_queue(shop& at) {
   });
   subscription flows{.name = "flows",
                      .description = unbox(table::make(spec)),
-                     .settings = {.poll_interval = 10ms}};
+                     .settings = {.poll_interval = 50ms}};
   unbox(at.operators.create_tables(flows));
   return flows;
 }

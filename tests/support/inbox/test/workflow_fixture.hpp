@@ -56,7 +56,7 @@ public:
   }
 
   static subscription_settings settings() {
-    return {.workers = 2, .poll_interval = 10ms, .max_attempts = 1};
+    return {.workers = 2, .poll_interval = 50ms, .max_attempts = 1};
   }
 
   value add(const std::string& payload = "x") {
