@@ -1,6 +1,5 @@
 #include "inbox/kafka/consumer.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "inbox/kafka/records.hpp"

@@ -1,6 +1,5 @@
 // The calls of `admin` that read a job's result.
 
-#include <algorithm>
 #include <array>
 
 #include <nlohmann/json.hpp>

@@ -1,6 +1,5 @@
 #include "inbox/durable/direct_turn.hpp"
 
-#include <algorithm>
 #include <set>
 
 #include "inbox/decisions/job_history.hpp"

@@ -30,6 +30,23 @@ value mail_word(shop& at, const nlohmann::json& word,
   return unbox(at.operators.find_by_key(at.queue, "k"));
 }
 
+/// Gives the only job a lease that has expired.
+token stall(shop& at) {
+  const token claim{.locked_until = host_now() - 10s, .attempt = 1};
+  at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
+             "locked_until = "
+             + at.db->instant(claim.locked_until));
+  return claim;
+}
+
+bool may_commit(shop& at, const value& id, const token& claim) {
+  const auto database = at.database();
+  const auto link = database->connect();
+  unbox(link->open());
+  return unbox(store::lock_if_held({*link, database->speaks(), at.queue}, id,
+                                   at.column(id, "run_id"), claim, host_now()));
+}
+
 text listed_mail(shop& at, const value& id) {
   text all;
   for (const auto& message : unbox(at.operators.mail(at.queue, id)).messages)
@@ -91,20 +108,29 @@ CAF_TEST(an actor continues with its state after each way to skip a message) {
 CAF_TEST(a stalled worker commits no step after a message is set aside) {
   on_each_database([](shop& at) {
     const auto id = mail_word(at, "a");
-    at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
-               "locked_until = "
-               + at.db->instant(host_now() - 10s));
-    const auto database = at.database();
-    const auto link = database->connect();
-    unbox(link->open());
-    const auto may_commit = [&] {
-      return unbox(store::lock_if_held({*link, database->speaks(), at.queue},
-                                       id, at.column(id, "run_id"), 1,
-                                       host_now()));
-    };
-    CAF_CHECK(may_commit());
+    const auto claim = stall(at);
+    CAF_CHECK(may_commit(at, id, claim));
     unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
-    CAF_CHECK(!may_commit());
+    CAF_CHECK(!may_commit(at, id, claim));
+  });
+}
+
+CAF_TEST(an earlier release that sets a message aside stops that worker too) {
+  on_each_database([](shop& at) {
+    const auto id = mail_word(at, "a");
+    const auto claim = stall(at);
+    at.db->run("UPDATE inbox_jobs SET locked_until = "
+               + at.db->instant(claim.locked_until - 1s));
+    CAF_CHECK(!may_commit(at, id, claim));
+  });
+}
+
+CAF_TEST(a message is set aside where no lease is the earliest TIMESTAMP) {
+  run_in(cell::mariadb_lease, [](shop& at) {
+    at.db->run("ALTER TABLE inbox_jobs MODIFY locked_until TIMESTAMP(6) "
+               "NOT NULL DEFAULT '1970-01-02 12:00:00'");
+    const auto id = mail_word(at, "a");
+    CAF_CHECK(at.operators.set_aside(at.queue, id, {.number = 1}));
   });
 }
 

@@ -1,7 +1,5 @@
 #include "inbox/admin/jobs/result_lookup.hpp"
 
-#include <algorithm>
-
 #include "inbox/admin/call.hpp"
 #include "inbox/admin/schema/stored_columns.hpp"
 #include "inbox/store/jobs/job_results.hpp"

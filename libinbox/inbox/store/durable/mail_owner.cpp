@@ -74,7 +74,7 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
-                    {job.lease_end - (2 * lapsed_lease_limit), job.id});
+                    {now - (2 * lapsed_lease_limit), job.id});
 }
 
 /// `take_from_mailbox` has left the key behind.
