@@ -42,6 +42,7 @@ foreach(folder IN ITEMS "${demos}" "${demos}/reference")
   get_directory_property(targets DIRECTORY "${folder}" BUILDSYSTEM_TARGETS)
   foreach(demo IN LISTS targets)
     get_target_property(sources ${demo} SOURCES)
+    list(FILTER sources EXCLUDE REGEX TARGET_OBJECTS)
     string(APPEND today "set(sources_of_${demo} [[${sources}]])\n"
       "set(objects_of_${demo} [[$<TARGET_OBJECTS:${demo}>]])\n")
   endforeach()
