@@ -8,7 +8,7 @@
 #include "inbox/inbox.hpp"
 #include "inbox/workflow.hpp"
 
-namespace durable {
+namespace restarting {
 
 using namespace std::chrono_literals;
 
@@ -79,4 +79,4 @@ inline inbox::workflow<std::string> cart(std::string items, inbox::steps& s) {
   co_return items;
 }
 
-} // namespace durable
+} // namespace restarting

@@ -95,8 +95,8 @@ void serve_durable(const inbox::pool& pool,
   const inbox::subscription requests{
     .name = "inbox.signals", .description = carts.description, .settings = {}};
   inbox::service service{pool};
-  service.serve(sagas, inbox::workflow_handler{durable::saga});
-  service.serve(carts, inbox::workflow_handler{durable::cart});
+  service.serve(sagas, inbox::workflow_handler{restarting::saga});
+  service.serve(carts, inbox::workflow_handler{restarting::cart});
   // Requests come first, because they make workflows due.
   run_until_idle(service, pool, {requests, sagas, carts});
 }

@@ -10,6 +10,7 @@ using std::string;
 using std::string_view;
 
 template class std::basic_string<char>;
+// NOLINTNEXTLINE(bugprone-std-namespace-modification): it changes no member.
 template class std::basic_string_view<char>;
 
 template string::basic_string(const char*, const std::allocator<char>&);

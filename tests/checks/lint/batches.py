@@ -29,9 +29,9 @@ NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.MULTILINE)
 # Not a specialization, of which there may be many.
 TYPE = re.compile(r"^(?:struct|class|enum class) (\w+)(?![\w<])[^;\n]*\{",
                   re.MULTILINE)
-# Two programs give the same numbers to different types.
-FIRST_TYPE_ID = re.compile(
-    r"^CAF_BEGIN_TYPE_ID_BLOCK\(\w+, (?:caf::)?(first_custom_type_id)\)",
+# Two such blocks give the same numbers to different types.
+FIRST_TYPE_IDS = re.compile(
+    r"^CAF_BEGIN_TYPE_ID_BLOCK\(\w+, (caf::)?first_custom_type_id\)",
     re.MULTILINE)
 # In formatted code, only declarations at namespace scope are not indented.
 DECLARED_NAME = re.compile(
@@ -75,8 +75,6 @@ def rivals_among(headers):
         scope = NAMESPACE.search(read(header))
         for name in TYPE.findall(read(header)):
             owners[name].append((scope[1] if scope else "", header))
-        for name in FIRST_TYPE_ID.findall(read(header)):
-            owners[name].append(("", header))
     rivals = defaultdict(list)
     for name, found in owners.items():
         for (outer, one), (inner, other) in itertools.permutations(found, 2):
@@ -133,9 +131,12 @@ def member_of(unit, all_flags, rivals):
 def batches_of(project, units):
     """Returns lists of units that are unlikely to collide, largest first."""
     all_flags = {flag for unit in units for flag in unit.flags}
-    rivals = rivals_among(
-        file for file in set().union(*(unit.inputs for unit in units))
-        if file.suffix in HEADER_SUFFIXES and file.is_relative_to(project.root))
+    files = [file for file in set().union(*(unit.inputs for unit in units))
+             if file.is_relative_to(project.root)]
+    rivals = rivals_among(file for file in files if file.suffix in HEADER_SUFFIXES)
+    numbering = [file for file in files if FIRST_TYPE_IDS.search(read(file))]
+    for one, other in itertools.permutations(numbering, 2):
+        rivals[one].append((other, []))
     batches = []
     for unit in units:
         member = member_of(unit, all_flags, rivals)
