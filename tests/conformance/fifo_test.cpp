@@ -134,7 +134,7 @@ CONFORMANCE("C-193", "so does one that was delayed when it was added") {
   stand s{where, {.priority = true}};
   const auto first = s.add({.priority = 1, .due_in = 1h});
   const auto second = s.add({.priority = 2});
-  const auto& served = s.serve(in_order(s, {.poll_interval = 50ms}), ack());
+  const auto& served = s.serve(in_order(s, {.poll_interval = 10ms}), ack());
   INBOX_UNTIL(s, s.figures(served).empty_claims >= 5);
   CAF_CHECK_EQUAL(s.seen.size(), 0u);
   s.db().run("UPDATE jobs SET retry_after = " + s.db().instant(host_now())
@@ -151,7 +151,7 @@ CONFORMANCE("C-080", "a row that comes late waits although its place is first") 
   s.serve(in_order(s, {.poll_interval = 1h}), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   const auto urgent = s.add({.priority = 0});
-  auto& other = s.serve(in_order(s, {.poll_interval = 50ms}), ack());
+  auto& other = s.serve(in_order(s, {.poll_interval = 10ms}), ack());
   INBOX_UNTIL(s, s.figures(other).empty_claims >= 5);
   CAF_CHECK_EQUAL(s.seen.ids(), ids{working});
   gate.open();
@@ -181,7 +181,7 @@ CONFORMANCE("B69", "groups of a locked table keep no other row from ending") {
   auto& all = s.make_service();
   all.serve(in_order(s), s.seen.answering(after(gate, ack())));
   for (const char* group : {"a", "b", "c", "d", "e", "f"})
-    all.serve(in_order(s.queue({.poll_interval = 50ms}, group, "migrated")),
+    all.serve(in_order(s.queue({.poll_interval = 10ms}, group, "migrated")),
               s.seen.answering(ack()));
   unbox(all.start());
   INBOX_UNTIL(s, s.seen.size() == 1);
@@ -239,7 +239,7 @@ CONFORMANCE("C-544", "a second service takes a row once the first has ended") {
   auto& served = s.serve(in_order(s), after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() == 1);
   auto& other = s.serve(
-    in_order(s, {.poll_interval = 50ms, .drain_timeout = 1ms}),
+    in_order(s, {.poll_interval = 10ms, .drain_timeout = 1ms}),
     others.answering(after(never, cut_short())));
   INBOX_UNTIL(s, s.figures(other).empty_claims >= 5);
   CAF_CHECK_EQUAL(others.size(), 0u);
@@ -303,7 +303,7 @@ CONFORMANCE("C-196", "after a crash the group waits for the lease's end") {
   const auto crashed = s.add({.priority = 2, .attempt = 2, .leased_for = 2s});
   const auto late = s.add({.priority = 1});
   const auto end = *s.find(crashed)->locked_until;
-  s.serve(in_order(s, {.poll_interval = 50ms}), ack());
+  s.serve(in_order(s, {.poll_interval = 10ms}), ack());
   INBOX_UNTIL(s, s.count() == 0);
   CAF_CHECK_EQUAL(s.seen.ids(), (ids{late, crashed, last}));
   CAF_CHECK(s.seen.all()[0].at >= end);

@@ -76,7 +76,7 @@ CONFORMANCE("L-1", "two services never run more rows of a key than its limit") {
   add_rows_of(s, "slow", 8);
   add_rows_of(s, "fast", 8);
   const auto how = s.queue(
-    {.workers = 4, .most_at_once = 2, .poll_interval = 50ms});
+    {.workers = 4, .most_at_once = 2, .poll_interval = 10ms});
   const auto answer = [&](const call& c, context& about) {
     seen.add(c.payload, 1);
     if (c.payload == "slow")
@@ -109,7 +109,7 @@ CONFORMANCE("L-1", "without keys a limit is the whole queue's") {
   for (int i = 0; i < 4; ++i)
     s.add();
   const auto& served = s.serve(
-    s.queue({.workers = 4, .most_at_once = 1, .poll_interval = 50ms}),
+    s.queue({.workers = 4, .most_at_once = 1, .poll_interval = 10ms}),
     after(gate, ack()));
   INBOX_UNTIL(s, s.seen.size() > 0
                    && (s.is_lease() ? stand::figures(served).empty_claims
@@ -125,7 +125,7 @@ CONFORMANCE("L-2", "no more rows of a key begin within a minute than its limit")
   constexpr duration minute = 500ms;
   stand s{where, keyed};
   add_rows_of(s, "a", 10);
-  const auto how = s.queue({.workers = 4, .poll_interval = 50ms});
+  const auto how = s.queue({.workers = 4, .poll_interval = 10ms});
   auto limited = how;
   limited.settings.most_a_minute = 4;
   actors::private_system timers;

@@ -45,7 +45,7 @@ struct life_stand : stand {
 
   subscription life_queue(std::uint32_t attempts = 9) const {
     subscription_settings settings{.workers = event_names.size(),
-                                   .poll_interval = 50ms,
+                                   .poll_interval = 10ms,
                                    .lease = 12h,
                                    .max_attempts = attempts};
     if (is_lease())

@@ -66,7 +66,7 @@ int most_beside_slow(shop& at, kind which, subscription_settings settings,
   std::multiset<text> running;
   std::size_t most = 0;
   settings.workers = 4;
-  settings.poll_interval = 50ms;
+  settings.poll_interval = 10ms;
   const served_kind served{
     at, which, std::move(settings), [&](const job_call& job) {
       std::unique_lock lock{mutex};
@@ -104,7 +104,7 @@ CAF_TEST(the jobs of a crashed process are repeated together) {
     at.db->run("UPDATE inbox_jobs SET attempts = 1");
     std::atomic<std::size_t> begun{0};
     const served_kind served{
-      at, which, {.workers = 4, .poll_interval = 50ms}, [&](const job_call&) {
+      at, which, {.workers = 4, .poll_interval = 10ms}, [&](const job_call&) {
         ++begun;
         return eventually([&] { return begun == ids.size(); }) ? ack() : drop();
       }};
@@ -132,7 +132,7 @@ CAF_TEST(no job on its last attempt is claimed behind a hanging one) {
     const served_kind served{
       at,
       which,
-      {.workers = 1, .prefetch = 20, .poll_interval = 50ms, .max_attempts = 1},
+      {.workers = 1, .prefetch = 20, .poll_interval = 10ms, .max_attempts = 1},
       [&](const job_call&) {
         if (++calls == 2)
           eventually([&] { return may_end.load(); });
@@ -154,7 +154,7 @@ CAF_TEST(a job that ignores its time-out starts once and stops no other) {
     const served_kind served{
       at,
       which,
-      {.workers = 4, .poll_interval = 50ms, .timeout = 1s, .max_attempts = 1},
+      {.workers = 4, .poll_interval = 10ms, .timeout = 1s, .max_attempts = 1},
       [&](const job_call& job) {
         if (job.payload == "hang" && ++hangs > 0)
           eventually([&] { return may_end.load(); });
@@ -257,7 +257,7 @@ CAF_TEST(a connection stays free while every worker is busy) {
     std::atomic<bool> may_end{false};
     renew(at, {}, 3);
     const served_kind served{
-      at, which, {.workers = 3, .poll_interval = 50ms}, [&](const job_call&) {
+      at, which, {.workers = 3, .poll_interval = 10ms}, [&](const job_call&) {
         ++calls;
         eventually([&] { return may_end.load(); });
         return ack();
@@ -281,7 +281,7 @@ CAF_TEST(a result that cannot be stored does not repeat the work) {
     const auto id = at.add();
     std::atomic<int> calls{0};
     const served_kind served{
-      at, which, {.poll_interval = 50ms}, [&](const job_call&) {
+      at, which, {.poll_interval = 10ms}, [&](const job_call&) {
         ++calls;
         return ack_with(text(max_result_size + 1, 'x'));
       }};
@@ -323,7 +323,7 @@ CAF_TEST(the outcome decides what becomes of the job) {
     const std::array ids{at.add("done"), at.add("discarded"), at.add("failed")};
     const served_kind served{at,
                              which,
-                             {.poll_interval = 50ms,
+                             {.poll_interval = 10ms,
                               .max_attempts = 2,
                               .on_failure = retry_by(fixed{.wait = 0s})},
                              [](const job_call& job) -> handled {

@@ -15,7 +15,7 @@ struct endless_call {
   endless_call(shop& at, kind which, subscription_settings settings)
     : id{at.add()} {
     renew(at);
-    settings.poll_interval = 50ms;
+    settings.poll_interval = 10ms;
     served.emplace(at, which, std::move(settings), [this](const job_call& job) {
       ++calls;
       eventually([&] { return job.stopping.stop_requested() || may_end; });
@@ -58,7 +58,7 @@ CAF_TEST(a time-out stops the call and costs an attempt) {
       const served_kind served{
         at,
         which,
-        {.poll_interval = 50ms, .timeout = 300ms, .max_attempts = 1},
+        {.poll_interval = 10ms, .timeout = 300ms, .max_attempts = 1},
         [](const job_call& job) {
           eventually([&] { return job.stopping.stop_requested(); });
           return refuse(errc::handler_failed, "stopped");
