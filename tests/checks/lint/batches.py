@@ -133,7 +133,8 @@ def batches_of(project, units):
     all_flags = {flag for unit in units for flag in unit.flags}
     files = [file for file in set().union(*(unit.inputs for unit in units))
              if file.is_relative_to(project.root)]
-    rivals = rivals_among(file for file in files if file.suffix in HEADER_SUFFIXES)
+    rivals = rivals_among(
+        file for file in files if file.suffix in HEADER_SUFFIXES)
     numbering = [file for file in files if FIRST_TYPE_IDS.search(read(file))]
     for one, other in itertools.permutations(numbering, 2):
         rivals[one].append((other, []))

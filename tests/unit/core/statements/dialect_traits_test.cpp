@@ -52,7 +52,7 @@ std::string sample_text(std::string_view database) {
   const auto queue = test::unbox(standard_queue("emails"));
   return store::write(speaks, queue, "??{options}{spare_room}???",
                       {store::allow_skip_locked(speaks),
-                       sql::unique_key_column(speaks, queue.description),
+                       inbox::sql::unique_key_column(speaks, queue.description),
                        store::by_primary_key(speaks),
                        store::for_update(speaks, true),
                        store::on_conflict(speaks, "a = a", "DO NOTHING")})
