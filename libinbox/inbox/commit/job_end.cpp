@@ -7,7 +7,6 @@
 #include "inbox/commit/durable/message_closer.hpp"
 #include "inbox/commit/durable/undelivered.hpp"
 #include "inbox/delivery/cells/role_cell.hpp"
-#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/store/lock_waits.hpp"
 #include "inbox/store/mail/mailbox_end.hpp"
 #include "inbox/store/workflows/steps.hpp"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "inbox/statements/conditions.hpp"
 #include "inbox/statements/plan_hints.hpp"
 #include "inbox/store/column_arrays.hpp"
 

@@ -9,7 +9,6 @@
 #include "inbox/store/durable/actors.hpp"
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/workflows/steps.hpp"
-#include "inbox/values/utf8.hpp"
 
 namespace inbox {
 

@@ -11,6 +11,7 @@ namespace inbox {
 namespace {
 
 using detail::admin_call;
+using detail::or_no_dead_letters;
 
 bool is_discarded_state(const value_view& cell) {
   return cell.as_text() == "discarded";
@@ -52,16 +53,6 @@ std::optional<statement> preview_of(const look_statements& statements,
     case job_state::dead: return statements.list_dead;
     default: return statements.list_first;
   }
-}
-
-/// With a custom dead_letter statement, `dead_letter` need not name a table
-/// that the library can read. It then sees no dead letters.
-expected<shared_rows> or_no_dead_letters(expected<shared_rows> rows,
-                                         const subscription& queue) {
-  if (!rows && rows.error().code() == errc::schema && queue.dead_letter_table()
-      && queue.description.has_custom(event::dead_letter))
-    return std::make_shared<const row_set>();
-  return rows;
 }
 
 expected<shared_rows> read_jobs(const admin_call& call,

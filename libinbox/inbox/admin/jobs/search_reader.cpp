@@ -56,6 +56,14 @@ job_preview read_job_preview(const row& listed, const table& jobs) {
 
 } // namespace
 
+expected<shared_rows> or_no_dead_letters(expected<shared_rows> rows,
+                                         const subscription& queue) {
+  if (!rows && rows.error().code() == errc::schema && queue.dead_letter_table()
+      && queue.description.has_custom(event::dead_letter))
+    return std::make_shared<const row_set>();
+  return rows;
+}
+
 expected<search_reader> search_reader::open(const admin_call& call,
                                             const search_options& options) {
   search_reader reader{call};
@@ -130,12 +138,7 @@ expected<shared_rows> search_reader::scan(const search_cursor& cursor,
     return tl::make_unexpected(query.error());
   if (query->text.empty() || matches_nothing_)
     return nullptr;
-  auto rows = read(*query, {});
-  // With a custom dead_letter statement, that table need not exist.
-  if (!rows && rows.error().code() == errc::schema && queue.dead_letter_table()
-      && queue.description.has_custom(event::dead_letter))
-    return std::make_shared<const row_set>();
-  return rows;
+  return or_no_dead_letters(read(*query, {}), queue);
 }
 
 expected<std::vector<std::optional<job_preview>>>

@@ -9,6 +9,11 @@ namespace inbox::detail {
 /// Reads a row of a list statement. jobs.cpp defines it.
 job_summary read_job_summary(const row& listed, const table& jobs);
 
+/// With a custom dead_letter statement, `dead_letter` need not name a table
+/// that the library can read. It then sees no dead letters.
+expected<shared_rows> or_no_dead_letters(expected<shared_rows> rows,
+                                         const subscription& queue);
+
 /// A job that a scan found.
 struct job_reference {
   value id;
