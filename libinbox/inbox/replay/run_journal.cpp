@@ -212,8 +212,10 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
                     .sql = environment_.database->speaks(),
                     .queue = job_.job().of(),
                     .now = environment_.clock()};
-  const auto is_held = store::lock_if_held(batch.tables(), id, run_id_,
-                                           *job_.job().held(), batch.now);
+  auto is_held = store::lock_if_held(batch.tables(), id, run_id_,
+                                     *job_.job().held()->attempt, batch.now);
+  if (is_held == true)
+    is_held = are_in_mailbox(batch.tables(), run_id_, pending().mail.read);
   if (!is_held)
     return tl::make_unexpected(is_held.error());
   if (!*is_held || job_.why() == stop_reason::lease_lost)

@@ -1,7 +1,9 @@
 #define CAF_SUITE workflow_mail_repair
+#include "inbox/mysql/transaction.hpp"
+#include "inbox/postgres/transaction.hpp"
+#include "inbox/sqlite/transaction.hpp"
 #include "inbox/steps/actor_state.hpp"
 #include "inbox/steps/request.hpp"
-#include "inbox/store/jobs/jobs.hpp"
 
 #include "inbox/test/workflow_checks.hpp"
 
@@ -30,21 +32,45 @@ value mail_word(shop& at, const nlohmann::json& word,
   return unbox(at.operators.find_by_key(at.queue, "k"));
 }
 
-/// Gives the only job a lease that has expired.
-token stall(shop& at) {
-  const token claim{.locked_until = host_now() - 10s, .attempt = 1};
-  at.db->run("UPDATE inbox_jobs SET status = 'running', attempts = 1, "
-             "locked_until = "
-             + at.db->instant(claim.locked_until));
-  return claim;
+void set_time(shop& at, const text& column, time_point time) {
+  at.db->run("UPDATE inbox_jobs SET " + column + " = " + at.db->instant(time));
 }
 
-bool may_commit(shop& at, const value& id, const token& claim) {
-  const auto database = at.database();
-  const auto link = database->connect();
-  unbox(link->open());
-  return unbox(store::lock_if_held({*link, database->speaks(), at.queue}, id,
-                                   at.column(id, "run_id"), claim, host_now()));
+/// A worker reads "a" and stalls until an operator has set it aside. Its lease
+/// then looks as if it had just expired: an inboxctl of 0.4.0 leaves it so, and
+/// so does a release of the job where `locked_until` defaults to now().
+template <class Db>
+void stall_before_step(shop& at) {
+  std::atomic<bool> has_read{false};
+  std::atomic<bool> is_aside{false};
+  std::atomic<bool> has_stepped{false};
+  const stops_first guard{at};
+  const auto body = [&](text, steps& s) -> workflow<text> {
+    const auto word = co_await s.receive<text>("next", "words");
+    has_read = true;
+    eventually([&] { return is_aside.load(); });
+    co_return co_await s.step("keep", [&](transaction<Db>&) {
+      has_stepped = true;
+      return text{word};
+    });
+  };
+  const auto id = mail_word(at, "a");
+  mail_word(at, "b");
+  auto settings = shop::settings();
+  settings.lease = 1min;
+  settings.max_attempts = 2;
+  unbox(at.server->serve(at.jobs, body, settings).start());
+  CAF_REQUIRE(eventually([&] { return has_read.load(); }));
+  set_time(at, "run_at", host_now() + 1h); // No other claim replaces this one.
+  set_time(at, "locked_until", host_now() - 10s);
+  unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
+  set_time(at, "locked_until", host_now() - 1s);
+  is_aside = true;
+  CAF_REQUIRE(eventually([&] {
+    return has_stepped && at.server->snapshot().queues.front().held == 0;
+  }));
+  set_time(at, "run_at", host_now());
+  CAF_CHECK_EQUAL(at.await_end(id), "b");
 }
 
 text listed_mail(shop& at, const value& id) {
@@ -106,23 +132,9 @@ CAF_TEST(an actor continues with its state after each way to skip a message) {
 }
 
 CAF_TEST(a stalled worker commits no step after a message is set aside) {
-  on_each_database([](shop& at) {
-    const auto id = mail_word(at, "a");
-    const auto claim = stall(at);
-    CAF_CHECK(may_commit(at, id, claim));
-    unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
-    CAF_CHECK(!may_commit(at, id, claim));
-  });
-}
-
-CAF_TEST(an earlier release that sets a message aside stops that worker too) {
-  on_each_database([](shop& at) {
-    const auto id = mail_word(at, "a");
-    const auto claim = stall(at);
-    at.db->run("UPDATE inbox_jobs SET locked_until = "
-               + at.db->instant(claim.locked_until - 1s));
-    CAF_CHECK(!may_commit(at, id, claim));
-  });
+  run_in(cell::postgres_lease, stall_before_step<postgres_db>);
+  run_in(cell::mariadb_lease, stall_before_step<mysql_db>);
+  run_in(cell::sqlite_lease, stall_before_step<sqlite_db>);
 }
 
 CAF_TEST(a message is set aside where no lease is the earliest TIMESTAMP) {

@@ -5,7 +5,6 @@
 #include "inbox/store/durable/mail_view.hpp"
 #include "inbox/store/durable/replies.hpp"
 #include "inbox/store/jobs/job_marks.hpp"
-#include "inbox/store/jobs/jobs.hpp"
 #include "inbox/table/detail/cells.hpp"
 #include "inbox/table/standard_table.hpp"
 
@@ -74,7 +73,7 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
-                    {now - (2 * lapsed_lease_limit), job.id});
+                    {now - 48h, job.id});
 }
 
 /// `take_from_mailbox` has left the key behind.

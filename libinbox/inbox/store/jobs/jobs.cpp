@@ -123,15 +123,13 @@ expected<std::vector<std::string>> start_runs(const executor& tables,
   return in_chunks(ids, start).map([&actual] { return std::move(actual); });
 }
 
+/// An expired lease counts for a day, because a lock may block its extension.
 expected<bool> lock_if_held(const executor& tables, const value& id,
-                            std::string_view run_id, const token& claim,
+                            std::string_view run_id, std::int64_t attempt,
                             time_point now) {
-  // Up to 0.4.0, setting a message aside moves the lease back by a second.
-  return tables.any(
-    "UPDATE {jobs} SET {run_id} = {run_id} WHERE {id} = ? AND {run_id} = ? AND "
-    "{attempt} = ? AND {locked_until} > ? AND {locked_until} <> ?",
-    {id, run_id, *claim.attempt, now - lapsed_lease_limit,
-     claim.locked_until - 1s});
+  return tables.any("UPDATE {jobs} SET {run_id} = {run_id} WHERE {id} = ? "
+                    "AND {run_id} = ? AND {locked_until} > ? AND {attempt} = ?",
+                    {id, run_id, now - 24h, attempt});
 }
 
 expected<std::optional<time_point>> read_last_death(const executor& tables) {

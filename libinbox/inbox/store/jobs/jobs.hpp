@@ -55,13 +55,10 @@ expected<std::vector<std::string>> start_runs(const executor& tables,
                                               std::span<const value> ids,
                                               std::span<const value> proposed);
 
-/// How long an expired lease still counts: a lock may block its extension.
-inline constexpr std::chrono::days lapsed_lease_limit{1};
-
-/// Returns whether that claim still holds the lease, and if so locks the row.
+/// Returns whether that attempt still holds the lease, and if so locks the row.
 /// Extensions move the lease's end, so the attempt stands for the token.
 expected<bool> lock_if_held(const executor& tables, const value& id,
-                            std::string_view run_id, const token& claim,
+                            std::string_view run_id, std::int64_t attempt,
                             time_point now);
 
 /// When the last of the dead letters in the queue's own table died, if that is

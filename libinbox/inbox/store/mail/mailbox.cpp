@@ -96,6 +96,15 @@ expected<void> read_next_messages(const executor& tables,
     });
 }
 
+expected<bool> are_in_mailbox(const executor& tables, std::string_view run_id,
+                              std::span<const read_message> read) {
+  std::vector<value> ranges;
+  for (const auto& one : read)
+    ranges.insert(ranges.end(), {run_id, one.topic, one.ordinal, one.ordinal});
+  return select_matching(tables, "ordinal", message_ranges(ranges))
+    .map([read](const auto& found) { return found.size() == read.size(); });
+}
+
 /// A key stays for a while, in a row without a topic.
 expected<void> remove_messages(const executor& tables,
                                std::span<const read_message> read) {

@@ -61,6 +61,10 @@ expected<void> read_next_messages(const executor& tables,
                                   std::int64_t most, std::size_t max_bytes,
                                   messages_by_run& found);
 
+/// Returns whether none of them has been set aside since it was read.
+expected<bool> are_in_mailbox(const executor& tables, std::string_view run_id,
+                              std::span<const read_message> read);
+
 expected<void> remove_messages(const executor& tables,
                                std::span<const read_message> read);
 
