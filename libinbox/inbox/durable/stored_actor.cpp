@@ -120,7 +120,8 @@ private:
       if (message.json.empty()) {
         if (bytes >= long_message_bytes)
           break;
-        if (auto done = read_long(tables, message); !done)
+        if (auto done = read_body(tables, actor_.run_id, mail.topic, message);
+            !done)
           return done;
         bytes += message.json.size();
       }
@@ -129,18 +130,6 @@ private:
     mail.has_more = mail.next.size() < page->size()
                     || std::ssize(*page) == messages_per_claim;
     return find_earlier_replies(tables, {{unique_key_of(job_), &mail}});
-  }
-
-  expected<void> read_long(const store::executor& tables,
-                           store::stored_message& message) const {
-    return store::read_messages(tables, actor_.run_id, store::actor_topic,
-                                message.ordinal - 1, 1, INT32_MAX)
-      .and_then([&message](auto found) -> expected<void> {
-        if (found.empty() || found.front().ordinal != message.ordinal)
-          return refuse(errc::interrupted, "its next message was removed");
-        message.json = std::move(found.front().json);
-        return {};
-      });
   }
 
   void add(const step_record& record) {

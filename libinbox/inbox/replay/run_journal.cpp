@@ -96,23 +96,6 @@ expected<void> run_journal::read_page(const std::string& topic,
   });
 }
 
-/// A page leaves out the JSON of long messages.
-expected<void> run_journal::complete(const std::string& topic,
-                                     store::stored_message& message) const {
-  if (!message.json.empty() || message.earlier_reply)
-    return {};
-  auto found = read([&](const store::executor& stored) {
-    return store::read_messages(stored, run_id_, topic, message.ordinal - 1, 1,
-                                INT32_MAX);
-  });
-  if (!found)
-    return tl::make_unexpected(found.error());
-  if (found->empty() || found->front().ordinal != message.ordinal)
-    return refuse(errc::interrupted, "its next message was removed");
-  message.json = std::move(found->front().json);
-  return {};
-}
-
 /// A message that comes after the last read is found when the job parks.
 expected<std::optional<store::stored_message>>
 run_journal::take_message(const std::string& topic, bool takes_requests) {
@@ -127,8 +110,13 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
       reader.last = std::max(reader.last, last_ordinal_);
       break;
     }
-    if (auto done = complete(topic, reader.next.front()); !done)
-      return tl::make_unexpected(std::move(done).error());
+    const auto read_body = [&](const store::executor& stored) {
+      return store::read_body(stored, run_id_, topic, reader.next.front());
+    };
+    // A page leaves out the JSON of long messages.
+    if (reader.next.front().json.empty() && !reader.next.front().earlier_reply)
+      if (auto done = read(read_body); !done)
+        return tl::make_unexpected(std::move(done).error());
     auto message = std::move(reader.next.front());
     reader.next.pop_front();
     reader.last = message.ordinal;

@@ -77,8 +77,6 @@ public:
 private:
   static constexpr std::size_t max_output_bytes = std::size_t{256} << 10;
 
-  expected<void> complete(const std::string& topic,
-                          store::stored_message& message) const;
   expected<void> read_page(const std::string& topic, bool takes_requests);
 
   const workflow_environment& environment_;

@@ -58,6 +58,18 @@ read_messages(const executor& tables, std::string_view run_id,
     .map_error(with_mailbox_advice);
 }
 
+expected<void> read_body(const executor& tables, std::string_view run_id,
+                         std::string_view topic, stored_message& message) {
+  auto found = read_messages(tables, run_id, topic, message.ordinal - 1, 1,
+                             INT32_MAX);
+  if (!found)
+    return tl::make_unexpected(found.error());
+  if (found->empty() || found->front().ordinal != message.ordinal)
+    return refuse(errc::interrupted, "its next message was removed");
+  message.json = std::move(found->front().json);
+  return {};
+}
+
 expected<messages_by_run> read_message_ranges(const executor& tables,
                                               std::span<const value> ranges,
                                               std::size_t max_bytes) {

@@ -47,6 +47,10 @@ read_messages(const executor& tables, std::string_view run_id,
               std::string_view topic, std::int64_t after, std::size_t most,
               std::size_t max_bytes);
 
+/// Reads the JSON of a message that came without it.
+expected<void> read_body(const executor& tables, std::string_view run_id,
+                         std::string_view topic, stored_message& message);
+
 /// The messages in ranges of ordinals, in order and by run id. Those of more
 /// than `max_bytes` come without their JSON.
 /// @param ranges the run id, topic, first and last ordinal of each.
