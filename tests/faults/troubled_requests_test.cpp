@@ -226,6 +226,32 @@ CAF_TEST(schedules that meet a locked key delay no other schedule) {
   }
 }
 
+CAF_TEST(a service starts although the job of a missed slot meets a lock) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    if (!has_server(where))
+      continue;
+    standard_stand place{where};
+    const auto start = [&place](duration ahead) -> service& {
+      place.how_served.clock = [ahead] { return host_now() + ahead; };
+      auto& server = place.make_service();
+      server.route("q", place.standard().description);
+      server.schedule("@yearly",
+                      {.name = "q", .payload = "x", .unique_key = "key"});
+      unbox(server.start());
+      return server;
+    };
+    place.stop(start(0s));
+    const auto application = place.client();
+    application->run("BEGIN");
+    application->run("INSERT INTO inbox_jobs (queue, payload, unique_key) "
+                     "VALUES ('q', 'x', 'key')");
+    auto& server = start(366 * 24h);
+    application->run("ROLLBACK");
+    INBOX_UNTIL(place, place.jobs_where("1 = 1") == 1);
+    place.stop(server);
+  }
+}
+
 CAF_TEST(locked rows that refer to old jobs stop the pruning of no other) {
   for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
     if (!has_server(where))

@@ -62,8 +62,7 @@ slot_line schedule_cursor::stored() const {
 expected<time_point> schedule_cursor::start(connection& database) const {
   if (auto started = stored().start(database, writer_->now()); !started)
     return tl::make_unexpected(in_schedule(name(), started.error()));
-  return advance(database).map_error(
-    [this](const failure& why) { return in_schedule(name(), why); });
+  return enqueue_due(database);
 }
 
 expected<time_point> schedule_cursor::enqueue_due(connection& database) const {

@@ -80,10 +80,11 @@ expected<void> scheduler::start() {
         return next;
       };
     const auto pool = queues_.pool_of(cursor->queue());
-    const auto next = queues_.was_reachable(cursor->queue())
-                        ? context_.when_reachable(
-                          [&] { return pool->run(run); })
-                        : context_.settings.clock();
+    auto next = queues_.was_reachable(cursor->queue())
+                  ? context_.when_reachable([&] { return pool->run(run); })
+                  : context_.settings.clock();
+    if (!next && next.error().code() == errc::busy) // The actor tries again.
+      next = context_.settings.clock();
     if (!next)
       return tl::make_unexpected(next.error());
     settings.schedules.push_back(
