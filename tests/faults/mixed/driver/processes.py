@@ -79,11 +79,16 @@ class Process:
                 env={**os.environ, **self.variables, "FAULT_PROCESS": self.name,
                      "FAULT_SEED": str(next(self.seeds))})
 
+    def last_line(self):
+        log = Path(f"{self.name}.log").read_text("utf-8", "replace")
+        return log.rstrip().rpartition("\n")[2]
+
     def watch(self):
         while True:
             code = self.child.wait()
             expected, self.expected_exit = self.expected_exit, None
-            record("exit", process=self.name, code=code, expected=expected)
+            record("exit", process=self.name, code=code, expected=expected,
+                   last_line="" if code == expected else self.last_line())
             if not self.is_wanted:
                 return
             pause(0.3)

@@ -344,18 +344,28 @@ def duplicates_explained(history, _tables):
             yield f"{job} ran twice without a fault: {runs}"
 
 
+def is_old_failed_start(launch, end):
+    """Before 0.3.0, a start failed if a schedule's check lost its connection.
+    The queue's program is ready before that check."""
+    return (any(f"/{commit}/" in launch["program"]
+                for commit in ("a966f43b", "c38fb624"))
+            and end["last_line"].startswith("inboxctl: the schedule "))
+
+
 def services_survive(history, _tables):
     """Only a start may fail: with the usual code, and during a fault."""
     yield from (f"{e['process']} did not stop" for e in history.events["hang"])
     for event in history.events["exit"]:
         if event["code"] == event["expected"]:
             continue
-        launched = max(e["time"] for e in history.events["launch"]
-                       if e["process"] == event["process"]
-                       and e["time"] < event["time"])
-        was_ready = any(e["process"] == event["process"]
-                        and launched < e["time"] < event["time"]
-                        for e in history.events["ready"])
+        launch = [e for e in history.events["launch"]
+                  if e["process"] == event["process"]
+                  and e["time"] < event["time"]][-1]
+        launched = launch["time"]
+        was_ready = not is_old_failed_start(launch, event) and any(
+            e["process"] == event["process"]
+            and launched < e["time"] < event["time"]
+            for e in history.events["ready"])
         had_fault = any(f["begun"] < event["time"] and launched < f["time"]
                         for f in history.events["fault"])
         if was_ready or not had_fault or event["code"] not in (1, -15):
