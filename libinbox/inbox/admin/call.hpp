@@ -67,12 +67,19 @@ admin::run(const subscription& queue, Work work) {
                                   .queue = queue,
                                   .database = pool_,
                                   .settings = settings_};
+    // Calls within `work` borrow the connection, so that none replaces it.
+    auto owned = std::move(owned_);
+    auto* const borrowed = std::exchange(borrowed_, &call.link);
+    std::optional<result> done;
     try {
-      return work(call).map_error(naming(queue));
+      done.emplace(work(call));
     } catch (...) { // from a callback of the user
       call.link.roll_back();
-      return result{tl::unexpect, naming(queue)(callback_failure())};
+      done.emplace(tl::unexpect, callback_failure());
     }
+    owned_ = std::move(owned);
+    borrowed_ = borrowed;
+    return std::move(*done).map_error(naming(queue));
   });
 }
 
