@@ -160,7 +160,9 @@ errc classify(int number, std::string_view message) noexcept {
     return errc::too_large;
   const auto* found = std::ranges::find(by_number, number,
                                         [](const auto& e) { return e.first; });
-  return found == std::end(by_number) ? errc::statement : found->second;
+  if (found != std::end(by_number))
+    return found->second;
+  return message.contains("No space left on") ? errc::full : errc::statement;
 }
 
 failure to_failure(const std::exception& thrown, std::string_view secret) {

@@ -179,4 +179,7 @@ CAF_TEST(numbers have their cause) {
   CAF_CHECK_EQUAL(classify(1969, ""), errc::timed_out);
   CAF_CHECK_EQUAL(classify(4025, ""), errc::constraint);
   CAF_CHECK_EQUAL(classify(1, ""), errc::statement);
+  const std::string no_space = "'No space left on device'";
+  CAF_CHECK_EQUAL(classify(3, "Error writing file: " + no_space), errc::full);
+  CAF_CHECK_EQUAL(classify(1062, "Duplicate " + no_space), errc::constraint);
 }
