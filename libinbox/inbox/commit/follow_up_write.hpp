@@ -9,14 +9,16 @@
 
 namespace inbox {
 
+/// A write of what a job causes outside its own run. It is applied last.
+struct outside_write : job_write {
+  write_stage stage() const noexcept final { return write_stage::follow_ups; }
+};
+
 /// Inserts jobs and outbox records with a settlement or a checkpoint, and wakes
 /// their queues. The rows of all jobs in a transaction share statements, and
 /// keep their order within each table.
-class follow_up_write final : public job_write {
+class follow_up_write final : public outside_write {
 public:
-  write_stage stage() const noexcept override {
-    return write_stage::follow_ups;
-  }
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override;
 

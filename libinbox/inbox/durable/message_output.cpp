@@ -15,14 +15,10 @@ namespace {
 using detail::follow_up_codec;
 
 /// An application's statement, in the commit of its actor.
-class statement_write final : public job_write {
+class statement_write final : public outside_write {
 public:
   statement_write(std::string text, std::vector<value> values)
     : text_{std::move(text)}, values_{std::move(values)} {}
-
-  [[nodiscard]] write_stage stage() const noexcept override {
-    return write_stage::follow_ups;
-  }
 
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {

@@ -8,14 +8,10 @@ namespace inbox {
 
 namespace {
 
-class job_reply final : public job_write {
+class job_reply final : public outside_write {
 public:
   job_reply(mail_address to, expected<std::string> result)
     : to_{std::move(to)}, result_{std::move(result)} {}
-
-  [[nodiscard]] write_stage stage() const noexcept override {
-    return write_stage::follow_ups;
-  }
 
   /// The job ends also if its reply is rejected. The actor then times out.
   expected<void> apply(write_batch& batch,

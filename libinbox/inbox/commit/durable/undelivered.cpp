@@ -70,12 +70,8 @@ expected<void> tell_sender(write_batch& batch, const pending_write& job,
   return keep_as_told(batch, job, *request, std::move(end.copy->json));
 }
 
-class undelivered_message final : public job_write {
+class undelivered_message final : public outside_write {
 public:
-  [[nodiscard]] write_stage stage() const noexcept override {
-    return write_stage::follow_ups;
-  }
-
   /// The job ends also if its sender cannot be told.
   expected<void> apply(write_batch& batch,
                        std::span<const pending_write> writes) const override {
