@@ -61,7 +61,8 @@ endif()
 
 # Jobs that are locked, rejected or claimed beside others.
 if(TARGET inbox::stand AND INBOX_MYSQL)
-  set(sources admin_connection_test.cpp locked_rows_test.cpp locked_table_test.cpp)
+  set(sources admin_connection_test.cpp failed_checkpoint_test.cpp locked_rows_test.cpp
+    locked_table_test.cpp)
   if(TARGET inbox::nodes)
     list(APPEND sources trouble_cases_test.cpp troubled_jobs_test.cpp
       troubled_requests_test.cpp unstarted_jobs_test.cpp)

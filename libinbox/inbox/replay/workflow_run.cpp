@@ -183,10 +183,17 @@ workflow_run::turn workflow_run::follow(expected<next_move> move) {
 
 workflow_run::turn workflow_run::after_commit() {
   const auto written = std::exchange(committing_, nullptr);
-  if (!committed())
-    return fail_by_database(committed().error());
-  journal_.on_committed(*written);
-  return follow(std::exchange(after_commit_, {})());
+  if (committed()) {
+    journal_.on_committed(*written);
+    return follow(std::exchange(after_commit_, {})());
+  }
+  const auto& why = committed().error();
+  auto ended = fail_by_database(why);
+  // The settlement tries the write again, so that a finished step counts.
+  if (attempt_failure(why, "").code() == errc::interrupted
+      && !why.is_outcome_unknown())
+    ended.write = written;
+  return ended;
 }
 
 workflow_run::turn workflow_run::begin() {
