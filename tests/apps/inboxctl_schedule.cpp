@@ -4,6 +4,8 @@
 #include "user.hpp"
 
 #include <csignal>
+#include <future>
+#include <thread>
 
 using namespace inbox::test;
 
@@ -48,6 +50,24 @@ CAF_TEST(serve adds the rows of its queues) {
     CAF_CHECK_EQUAL(headers["x-schedule-slot"], after["last"]);
     CAF_CHECK(after["last"] > before["last"]);
     CAF_CHECK(after["next"] > after["last"]);
+  });
+}
+
+CAF_TEST(a run until empty waits for a slot that a lock holds up) {
+  for_each_schedule([](const place& at) {
+    if (at.product() == "SQLite")
+      return;
+    const auto lock = std::async(std::launch::async, [&at] {
+      at.sql(at.product() == "Postgres"
+               ? "SELECT pg_sleep(2) FROM (SELECT 1 FROM @inbox_control "
+                 "FOR UPDATE) AS locked"
+               : "SELECT SLEEP(2) FROM @inbox_control FOR UPDATE");
+    });
+    std::this_thread::sleep_for(std::chrono::milliseconds{200});
+    const auto served = at.run(
+      {"serve", "--until-empty", "--exec", at.script("work", "cat > got\n")});
+    CAF_CHECK_EQUAL(served.code, 0);
+    CAF_CHECK(fs::exists(at.folder() / "got"));
   });
 }
 

@@ -126,7 +126,11 @@ void serving::wait_for_end() {
 /// True when no row of any queue is claimable or held. Of a paused queue none
 /// is claimable. A database that does not answer is no empty one.
 bool serving::is_empty() {
-  const auto seen = service_.snapshot().queues; // in the order of `queues_`
+  const auto snapshot = service_.snapshot();
+  for (const auto& schedule : snapshot.schedules)
+    if (schedule.next <= inbox::host_now()) // Its job is still to be added.
+      return false;
+  const auto& seen = snapshot.queues; // in the order of `queues_`
   for (const auto& q : seen)
     if (q.in_work > 0 || (q.paused && q.held > 0))
       return false;
