@@ -2,6 +2,7 @@
 #define CAF_SUITE admin_connection
 #include "inbox/test/proxy.hpp"
 #include "inbox/test/standard_stand.hpp"
+#include "inbox/test/workflow_fixture.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -1,10 +1,9 @@
 // A step's result counts like a handler's outcome: unless another worker has
 // claimed the job.
 #define CAF_SUITE failed_checkpoint
-#include "inbox/test/eventually.hpp"
 #include "inbox/test/proxy.hpp"
 #include "inbox/test/standard_stand.hpp"
-#include "inbox/workflow.hpp"
+#include "inbox/test/workflow_fixture.hpp"
 
 using namespace inbox;
 using namespace inbox::test;

@@ -187,11 +187,11 @@ workflow_run::turn workflow_run::after_commit() {
     journal_.on_committed(*written);
     return follow(std::exchange(after_commit_, {})());
   }
-  const auto& why = committed().error();
-  auto ended = fail_by_database(why);
+  auto ended = fail_by_database(committed().error());
   // The settlement tries the write again, so that a finished step counts.
-  if (attempt_failure(why, "").code() == errc::interrupted
-      && !why.is_outcome_unknown())
+  // Children could delay it, or be added after a cancel.
+  if (ended.answer->error().code() == errc::interrupted
+      && !committed().error().is_outcome_unknown() && written->children.empty())
     ended.write = written;
   return ended;
 }
