@@ -63,6 +63,7 @@ CAF_TEST(a run until empty waits for a slot that a lock holds up) {
                  "FOR UPDATE) AS locked"
                : "SELECT SLEEP(2) FROM @inbox_control FOR UPDATE");
     });
+    // Lets the lock come first. If it comes later, the test only proves less.
     std::this_thread::sleep_for(std::chrono::milliseconds{200});
     const auto served = at.run(
       {"serve", "--until-empty", "--exec", at.script("work", "cat > got\n")});

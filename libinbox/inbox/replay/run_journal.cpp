@@ -202,7 +202,7 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
                     .now = environment_.clock()};
   auto is_held = store::lock_if_held(batch.tables(), id, run_id_,
                                      *job_.job().held()->attempt, batch.now);
-  if (is_held == true)
+  if (is_held && *is_held)
     is_held = are_in_mailbox(batch.tables(), run_id_, pending().mail.read);
   if (!is_held)
     return tl::make_unexpected(is_held.error());

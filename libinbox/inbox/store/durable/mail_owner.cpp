@@ -73,7 +73,7 @@ expected<bool> exclude_workers(const executor& tables, const mail_owner& job,
   if (job.lease_end > now)
     return false;
   return tables.any("UPDATE {jobs} SET {locked_until} = ? WHERE {id} = ?",
-                    {now - 48h, job.id});
+                    {now - 48h, job.id}); // too old for `lock_if_held`
 }
 
 /// `take_from_mailbox` has left the key behind.
