@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "inbox/store/jobs/jobs.hpp"
+#include "inbox/store/workflows/cancel_record.hpp"
+#include "inbox/table/standard_table.hpp"
 #include "inbox/values/fault_point.hpp"
 
 namespace inbox {
@@ -194,7 +196,8 @@ void run_journal::restart(step_write::restarted next, std::int64_t round) {
 
 /// The job's row is locked last, so that its lease can be extended while the
 /// step runs. The record's primary key lets only one attempt of a round commit.
-expected<void> run_journal::write_in(connection& database, step_record record) {
+expected<void> run_journal::write_in(connection& database, step_record record,
+                                     bool awaits_cancel) {
   const auto id = job_.job().shared_id();
   write_batch batch{.database = database,
                     .sql = environment_.database->speaks(),
@@ -204,6 +207,13 @@ expected<void> run_journal::write_in(connection& database, step_record record) {
                                      *job_.job().held()->attempt, batch.now);
   if (is_held && *is_held)
     is_held = are_in_mailbox(batch.tables(), run_id_, pending().mail.read);
+  // With a default of now(), a release looks like a lease that has just ended.
+  if (is_held && *is_held && awaits_cancel
+      && !is_standard_table(batch.queue.description))
+    is_held = store::read_cancel_stage(batch.tables(), run_id_)
+                .map([](store::cancel_stage stage) {
+                  return stage != store::cancel_stage::delivered;
+                });
   if (!is_held)
     return tl::make_unexpected(is_held.error());
   if (!*is_held || job_.why() == stop_reason::lease_lost)

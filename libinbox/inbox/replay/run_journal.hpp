@@ -71,8 +71,10 @@ public:
 
   /// Adds the record to the connection's open transaction, if the job
   /// still holds its lease.
+  /// @param awaits_cancel the workflow would clean up, and has not begun to.
   /// @pre `start_run` succeeded.
-  expected<void> write_in(connection& database, step_record record);
+  expected<void> write_in(connection& database, step_record record,
+                          bool awaits_cancel);
 
 private:
   static constexpr std::size_t max_output_bytes = std::size_t{256} << 10;

@@ -80,7 +80,8 @@ expected<void> step_runner::may_begin(const std::string& name) const {
 }
 
 expected<void> step_runner::run_in_transaction(detail::operation& step,
-                                               step_record record) {
+                                               step_record record,
+                                               bool awaits_cancel) {
   const auto product = environment_.database->speaks().name();
   if (step.writes_in != product)
     return refuse(errc::handler_failed,
@@ -102,7 +103,9 @@ expected<void> step_runner::run_in_transaction(detail::operation& step,
       .and_then([&] {
         return sends.write(job_.job().shared_id(), environment_.clock(), added);
       })
-      .and_then([&] { return journal_.write_in(database, std::move(record)); });
+      .and_then([&] {
+        return journal_.write_in(database, std::move(record), awaits_cancel);
+      });
   };
   const auto in_transaction = [&](connection& database) {
     return store::transact(database, [&] {

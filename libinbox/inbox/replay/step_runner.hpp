@@ -28,8 +28,8 @@ public:
   }
 
   /// Calls the step, and commits its writes together with its record.
-  expected<void> run_in_transaction(detail::operation& step,
-                                    step_record record);
+  expected<void> run_in_transaction(detail::operation& step, step_record record,
+                                    bool awaits_cancel);
 
   /// Why the function of the last step failed, if that was its own fault: it
   /// threw, returned an error or timed out. Returns it once.

@@ -70,8 +70,10 @@ expected<next_move> step_tries::run(detail::operation& step,
     journal.pending().closed.push_back(before);
   record.due_at.reset();
   const bool has_transaction = !step.writes_in.empty();
-  const auto ran = has_transaction ? runner.run_in_transaction(step, record)
-                                   : runner.run(step, record);
+  const bool awaits_cancel = records.cancel && !cancel.is_delivered();
+  const auto ran = has_transaction
+                     ? runner.run_in_transaction(step, record, awaits_cancel)
+                     : runner.run(step, record);
   if (const auto why = runner.take_failed_try(); why && step.policy)
     return fail(step, before, *why);
   if (!ran && before.state == step_state::retrying && journal.has_pending())

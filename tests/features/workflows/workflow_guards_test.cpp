@@ -119,6 +119,63 @@ void step_outlasts_a_shortened_lease(shop& at) {
   CAF_CHECK_EQUAL(runs.load(), 1);
 }
 
+/// Creates the table `flows`, in which a released job seems to have a lease
+/// that has just expired.
+subscription create_queue_with_default_now(shop& at) {
+  auto spec = standard_spec(unbox(table_name::parse(at.name_of("flows"))));
+  std::erase_if(spec.columns, [](const table_column& column) {
+    return column.role == column_role::priority;
+  });
+  subscription flows{.name = "flows",
+                     .description = unbox(table::make(spec)),
+                     .settings = shop::settings()};
+  flows.settings.lease = 1min;
+  flows.settings.max_attempts = 3;
+  unbox(at.operators.create_tables(flows));
+  at.db->run("ALTER TABLE flows ALTER COLUMN locked_until "
+             "SET DEFAULT (CURRENT_TIMESTAMP(6))");
+  return flows;
+}
+
+/// A worker stalls in a step until its lease has expired, and another worker's
+/// clean-up has begun to sleep.
+template <class Db>
+void stall_during_cancel(shop& at) {
+  std::atomic<bool> has_begun{false};
+  std::atomic<bool> may_end{false};
+  const stops_first guard{at};
+  const auto flows = create_queue_with_default_now(at);
+  const auto body = [&](text, steps& s) -> workflow<> {
+    co_await s.handle_cancel(cancel_at::waits_and_steps);
+    try {
+      co_await s.step("charge", [&](transaction<Db>&) {
+        has_begun = true;
+        eventually([&] { return may_end.load(); });
+      });
+      co_return;
+    } catch (const workflow_cancelled&) { // NOLINT(bugprone-empty-catch)
+      // The clean-up follows, since a catch block cannot co_await.
+    }
+    co_await s.sleep("clean up", 1h);
+  };
+  unbox(at.server->serve(flows, body).start());
+  unbox(at.server->enqueue("flows", {.payload = "x"}));
+  CAF_REQUIRE(eventually([&] { return has_begun.load(); }));
+  at.server->drain(); // so that it does not claim the job again
+  at.db->run("UPDATE flows SET locked_until = "
+             + at.db->instant(host_now() - 10s));
+  unbox(at.operators.cancel(flows, {1}, {.wait = 0s}));
+  service other{at.make_pool(), {.log = [](const log_entry&) {}}};
+  unbox(other.serve(flows, body).start());
+  CAF_REQUIRE(eventually([&] {
+    return count_rows(at, "flows WHERE status <> 'running'") == 1
+           && count_rows(at, "inbox_steps WHERE name = 'clean up'") == 1;
+  }));
+  may_end = true;
+  at.server.reset();
+  CAF_CHECK_EQUAL(count_rows(at, "inbox_steps WHERE name = 'charge'"), 0);
+}
+
 /// Runs a workflow whose first step calls `interrupt`, and whose next line adds
 /// children. With a layer, a workflow has a thread of its own.
 void stop_before_children(
@@ -246,6 +303,11 @@ CAF_TEST(a lock on its job makes no transactional step run again) {
 CAF_TEST(a clock that goes back before such a lock repeats no step) {
   run_in(cell::postgres_lease, step_outlasts_a_shortened_lease<postgres_db>);
   run_in(cell::mariadb_lease, step_outlasts_a_shortened_lease<mysql_db>);
+}
+
+CAF_TEST(a stalled worker commits no step once the cleanup has begun) {
+  run_in(cell::postgres_lease, stall_during_cancel<postgres_db>);
+  run_in(cell::mariadb_lease, stall_during_cancel<mysql_db>);
 }
 
 CAF_TEST(a step whose transaction has ended is not recorded) {
