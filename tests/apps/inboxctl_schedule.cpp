@@ -29,6 +29,20 @@ nlohmann::json shown(const place& at) {
   return at.run({"schedule", "--json"}).json()["schedules"][0];
 }
 
+/// A lock keeps the start from adding the missed slot's job.
+finished serve_beside_lock(const place& at) {
+  const auto lock = std::async(std::launch::async, [&at] {
+    at.sql(at.product() == "Postgres"
+             ? "SELECT pg_sleep(2) FROM (SELECT 1 FROM @inbox_control "
+               "FOR UPDATE) AS locked"
+             : "SELECT SLEEP(2) FROM @inbox_control FOR UPDATE");
+  });
+  // Lets the lock come first. If it comes later, a test only proves less.
+  std::this_thread::sleep_for(std::chrono::milliseconds{200});
+  return at.run(
+    {"serve", "--until-empty", "--exec", at.script("work", "cat > got\n")});
+}
+
 } // namespace
 
 CAF_TEST(serve adds the rows of its queues) {
@@ -57,18 +71,20 @@ CAF_TEST(a run until empty waits for a slot that a lock holds up) {
   for_each_schedule([](const place& at) {
     if (at.product() == "SQLite")
       return;
-    const auto lock = std::async(std::launch::async, [&at] {
-      at.sql(at.product() == "Postgres"
-               ? "SELECT pg_sleep(2) FROM (SELECT 1 FROM @inbox_control "
-                 "FOR UPDATE) AS locked"
-               : "SELECT SLEEP(2) FROM @inbox_control FOR UPDATE");
-    });
-    // Lets the lock come first. If it comes later, the test only proves less.
-    std::this_thread::sleep_for(std::chrono::milliseconds{200});
-    const auto served = at.run(
-      {"serve", "--until-empty", "--exec", at.script("work", "cat > got\n")});
-    CAF_CHECK_EQUAL(served.code, 0);
+    CAF_CHECK_EQUAL(serve_beside_lock(at).code, 0);
     CAF_CHECK(fs::exists(at.folder() / "got"));
+  });
+}
+
+CAF_TEST(a run until empty does not wait for a slot that is rejected) {
+  for_each_schedule([](const place& at) {
+    if (at.product() == "SQLite")
+      return;
+    at.sql("ALTER TABLE @jobs ADD CONSTRAINT no_news CHECK (body <> 'all')");
+    const auto served = serve_beside_lock(at);
+    CAF_MESSAGE(served.err);
+    CAF_CHECK(served.code == 0 || served.code == 1); // 1 if the lock came late
+    CAF_CHECK(served.says("no_news"));
   });
 }
 

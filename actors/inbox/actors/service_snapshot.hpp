@@ -9,8 +9,9 @@ namespace inbox {
 
 /// One schedule at this moment.
 struct schedule_snapshot {
-  std::string name; ///< as its settings call it, or its message's
-  time_point next;  ///< its next slot, or one that is being taken
+  std::string name;         ///< as its settings call it, or its message's
+  time_point next;          ///< its next slot, or one that is being taken
+  bool is_rejected = false; ///< the slot's job, by an error that will last
 };
 
 /// What has been copied from one source since the service started.

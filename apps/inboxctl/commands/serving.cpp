@@ -128,8 +128,8 @@ void serving::wait_for_end() {
 bool serving::is_empty() {
   const auto snapshot = service_.snapshot();
   for (const auto& schedule : snapshot.schedules)
-    if (schedule.next <= inbox::host_now()) // Its job is still to be added.
-      return false;
+    if (schedule.next <= inbox::host_now() && !schedule.is_rejected)
+      return false;                   // Its job is still to be added.
   const auto& seen = snapshot.queues; // in the order of `queues_`
   for (const auto& q : seen)
     if (q.in_work > 0 || (q.paused && q.held > 0))

@@ -1,5 +1,6 @@
 #include "inbox/actors/service/scheduler_actor.hpp"
 
+#include <map>
 #include <numeric>
 #include <set>
 
@@ -94,10 +95,10 @@ private:
 
   void on_ran(const schedule_ran& result) {
     std::erase(busy_pools_, pool_of(result.schedule));
+    settings_.times->on_ran(result.schedule, result.next);
     if (result.next) {
       settings_.schedules[result.schedule].next = *result.next;
-      settings_.times->set_next(result.schedule, *result.next);
-      failing_.erase(result.schedule);
+      logged_.erase(result.schedule);
       contended_.erase(result.schedule);
     } else {
       retry_at_[result.schedule] = steady_now(self_) + retry_delay;
@@ -106,13 +107,13 @@ private:
     advance();
   }
 
-  /// Logs an outage once. A conflict means that another process was faster, and
-  /// so may the first lock.
+  /// Logs an outage once, and a rejection once. A conflict means that another
+  /// process was faster, and so may the first lock.
   void log_failure(std::size_t schedule, const failure& why) {
     if (why.code() == errc::busy && contended_.insert(schedule).second)
       return;
     if (why.code() != errc::conflict && why.code() != errc::closed
-        && failing_.insert(schedule).second)
+        && logged_[schedule].insert(why.is_retryable()).second)
       settings_.log(
         {.level = log_level::warning,
          .text
@@ -122,10 +123,10 @@ private:
 
   scheduler_actor::pointer self_;
   scheduler_settings settings_;
-  std::vector<instant> retry_at_; ///< by schedule
-  std::set<std::size_t> failing_;
-  std::set<std::size_t> contended_; ///< They have met a lock.
-  std::multiset<instant> timers_;   ///< when the armed ones fire
+  std::vector<instant> retry_at_;                ///< by schedule
+  std::map<std::size_t, std::set<bool>> logged_; ///< `is_retryable` of each
+  std::set<std::size_t> contended_;              ///< They have met a lock.
+  std::multiset<instant> timers_;                ///< when the armed ones fire
   std::vector<session_pool> busy_pools_;
 };
 

@@ -39,10 +39,12 @@ public:
     times_ = std::move(times);
   }
   /// Does nothing for a schedule that is not listed.
-  void set_next(std::size_t schedule, time_point next) {
+  void on_ran(std::size_t schedule, const expected<time_point>& next) {
     const std::lock_guard lock{mutex_};
-    if (schedule < times_.size())
-      times_[schedule].next = next;
+    if (schedule >= times_.size())
+      return;
+    times_[schedule].next = next.value_or(times_[schedule].next);
+    times_[schedule].is_rejected = !next && !next.error().is_retryable();
   }
 
 private:
