@@ -84,10 +84,6 @@ std::string dialect::quote(std::string_view identifier) const {
   return quoted(identifier, '`');
 }
 
-std::string dialect::placeholder(std::size_t) const {
-  return "?";
-}
-
 expected<std::string> dialect::level(const table& t) const {
   switch (t.opens()) {
     case transaction_mode::standard: return "";

@@ -25,7 +25,6 @@ public:
   /// A configuration names both products "mysql".
   std::string_view name() const noexcept override { return "mysql"; }
   std::string quote(std::string_view identifier) const override;
-  std::string placeholder(std::size_t n) const override;
 
   /// @returns `errc::unsupported_fifo`, `errc::unsupported_form`,
   ///          `errc::unsupported_opening`, `errc::identifier_too_long` or, for

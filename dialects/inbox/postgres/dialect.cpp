@@ -202,12 +202,6 @@ expected<shared_statements> dialect::build(const subscription& s) const {
         .binds_lists = true});
 }
 
-expected<statement> dialect::insert(const table& t,
-                                    std::span<const std::uint16_t> columns,
-                                    std::size_t rows) const {
-  return sql::insert(*this, t, columns, rows);
-}
-
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {

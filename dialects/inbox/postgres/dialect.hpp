@@ -23,10 +23,6 @@ public:
   ///          `errc::unsupported_opening` or `errc::identifier_too_long`.
   expected<shared_statements> build(const subscription& s) const override;
 
-  expected<statement> insert(const table& t,
-                             std::span<const std::uint16_t> columns,
-                             std::size_t rows) const override;
-
   expected<unique_row_statements>
   insert_unique(const table& t,
                 std::span<const std::uint16_t> columns) const override;

@@ -1,8 +1,15 @@
 #include "inbox/sql/common_dialect.hpp"
 
+#include "inbox/sql/build.hpp"
 #include "inbox/sql/inspect.hpp"
 
 namespace inbox::sql {
+
+expected<statement>
+common_dialect::insert(const table& t, std::span<const std::uint16_t> columns,
+                       std::size_t rows) const {
+  return sql::insert(*this, t, columns, rows);
+}
 
 expected<look_statements> common_dialect::look(const subscription& s) const {
   return build(s).map([&](const auto&) { return sql::look(inspect(s)); });

@@ -6,9 +6,13 @@ namespace inbox::sql {
 
 struct inspection;
 
-/// A base of dialects, with the statements that all databases write alike.
+/// A base of dialects, with the statements that most databases write alike.
 class common_dialect : public dialect {
 public:
+  std::string placeholder(std::size_t) const override { return "?"; }
+  expected<statement> insert(const table& t,
+                             std::span<const std::uint16_t> columns,
+                             std::size_t rows) const override;
   [[nodiscard]] expected<request_key_statements>
   request_keys(const table& jobs, std::size_t keys) const override;
   expected<look_statements> look(const subscription& s) const override;

@@ -232,10 +232,6 @@ std::string dialect::quote(std::string_view identifier) const {
   return quoted(identifier, '`');
 }
 
-std::string dialect::placeholder(std::size_t) const {
-  return "?";
-}
-
 expected<std::string> dialect::begin(const table& t) const {
   switch (t.opens()) {
     case transaction_mode::standard: return "BEGIN";
@@ -257,12 +253,6 @@ expected<shared_statements> dialect::build(const subscription& s) const {
         }),
         .put_claims = [this](statement_set& to) { put_claims(to, *this); },
         .how = spell(*this, s.description)});
-}
-
-expected<statement> dialect::insert(const table& t,
-                                    std::span<const std::uint16_t> columns,
-                                    std::size_t rows) const {
-  return sql::insert(*this, t, columns, rows);
 }
 
 /// SQLite refuses a key that is there, and the transaction goes on.

@@ -13,16 +13,11 @@ class dialect : public sql::common_dialect {
 public:
   std::string_view name() const noexcept override { return "sqlite"; }
   std::string quote(std::string_view identifier) const override;
-  std::string placeholder(std::size_t n) const override;
 
   /// @returns `errc::unsupported_fifo`, `errc::unsupported_opening`, or
   ///          `errc::unsupported_form` for row locks, which SQLite does not
   ///          have (C-018).
   expected<shared_statements> build(const subscription& s) const override;
-
-  expected<statement> insert(const table& t,
-                             std::span<const std::uint16_t> columns,
-                             std::size_t rows) const override;
 
   expected<unique_row_statements>
   insert_unique(const table& t,
