@@ -92,6 +92,14 @@ def promise_is_kept(messages, message):
             yield "promise_failure_vanished", str(message)
 
 
+def first_end(messages, request):
+    """The command that has set it aside, unless it had failed before."""
+    end = messages.taken_aside(request)
+    if end and any(resend["began"] < end["began"] for resend in request.resent):
+        return None
+    return end
+
+
 def arrivals(messages, actor):
     """The actor's messages in the order in which they took effect.
 
@@ -111,7 +119,7 @@ def arrivals(messages, actor):
         elif row["result"] == "timed_out" and row["now"] >= message.due:
             sent, is_deadline = message.due, True
             committed = max(message.due, message.origin["seen"])
-        elif message.request and (end := messages.taken_aside(message.request)):
+        elif message.request and (end := first_end(messages, message.request)):
             sent, committed = end["began"], end["ended"]
         elif message.request:
             calls = message.request.calls
