@@ -38,7 +38,9 @@ PARTS = {
     "compat": Part("debug", 30, "compat/"),
     "conformance": Part("debug", 20, "conformance/"),
     "features": Part("debug", 20, "features/"),
-    # 10,000 seeds, which need an optimized build.
+    # Together 10,000 seeds, which need an optimized build.
+    "model-2": Part("release", 40, "model/model_long_sqlite_[2-5]"),
+    "model-3": Part("release", 40, "model/model_long_sqlite_[6-9]"),
     "model": Part("release", 40, "model/"),
     "faults": Part("debug", 20, "faults/"),
     "servers": Part("debug", 25, "(servers|transports)/"),
