@@ -66,12 +66,11 @@ class Process:
         self.seeds = itertools.count(seed)
         self.expected_exit = None
         self.is_wanted = True
-        self.child = self.launch()
+        self.child = self.launch(next(self.commands))
         self.watcher = threading.Thread(target=self.watch, daemon=True)
         self.watcher.start()
 
-    def launch(self):
-        command = next(self.commands)
+    def launch(self, command):
         record("launch", process=self.name, program=str(command[0]))
         with open(f"{self.name}.log", "ab") as log:
             return subprocess.Popen(
@@ -84,6 +83,7 @@ class Process:
         return log.rstrip().rpartition("\n")[2]
 
     def watch(self):
+        commands = self.commands
         while True:
             code = self.child.wait()
             expected, self.expected_exit = self.expected_exit, None
@@ -92,7 +92,12 @@ class Process:
             if not self.is_wanted:
                 return
             pause(0.3)
-            self.child = self.launch()
+            # A failed start must not change which versions meet. An upgrade
+            # replaces the commands.
+            is_retry = expected is None and commands is self.commands
+            commands = self.commands
+            self.child = self.launch(
+                self.child.args if is_retry else next(commands))
 
     def end(self, number, expected_exit):
         child = self.child

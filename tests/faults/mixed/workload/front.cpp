@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <iostream>
+#include <optional>
 #include <sstream>
 
 #include <caf/event_based_actor.hpp>
@@ -111,16 +112,20 @@ void print_log(const inbox::log_entry& entry) {
 
 template <int Version>
 void serve_halls() {
-  const auto port = or_exit(inbox::node_port::open(
-    {.port = static_cast<std::uint16_t>(std::stoi(variable("FAULT_NODE_PORT"))),
-     .access = {.secret = front_secret},
-     .log = print_log}));
+  // It opens late, since a front node waits only briefly for an open port's
+  // offers.
+  std::optional<inbox::node_port> port;
   inbox::service service{pool_of(run_configuration()),
                          {.log = print_log, .wait_for_database = true}};
   service.serve(halls<Version>());
   service.at(inbox::stage::started, [&] {
     record("ready");
-    return port.offer(service, halls<Version>(), letters());
+    port.emplace(
+      or_exit(inbox::node_port::open({.port = static_cast<std::uint16_t>(
+                                        std::stoi(variable("FAULT_NODE_PORT"))),
+                                      .access = {.secret = front_secret},
+                                      .log = print_log})));
+    return port->offer(service, halls<Version>(), letters());
   });
   or_exit(service.run());
 }
