@@ -453,7 +453,7 @@ inbox_library(core
     inbox/workflow/job_signal.hpp
     inbox/workflow/step_record.hpp
     inbox/workflow/workflow_handler.hpp
-  PUBLIC nlohmann_json::nlohmann_json tl::expected
+  PUBLIC nlohmann_json::nlohmann_json
   PRIVATE $<LINK_ONLY:date::date-tz>)
 
 # The configuration file's reader, and adoption, which writes such files.

@@ -86,7 +86,7 @@ public:
     const auto remote = client.system.middleman().remote_actor<handle>(
       "127.0.0.1", port ? *port : 0);
     auto done = remote ? put_all(client, *remote)
-                       : tl::make_unexpected(inbox::to_failure(remote.error()));
+                       : std::unexpected(inbox::to_failure(remote.error()));
     caf::anon_send_exit(local, caf::exit_reason::user_shutdown);
     return done;
   }
@@ -154,7 +154,7 @@ private:
       while (jobs.size() < 100 && added < rows_.rows())
         jobs.push_back(job_for(++added));
       if (const auto ids = jobs_.enqueue_many(target, jobs); !ids)
-        return tl::make_unexpected(ids.error());
+        return std::unexpected(ids.error());
     }
     return {};
   }
@@ -229,13 +229,13 @@ private:
       ask(self.ptr(), target, caf::infinite, request_for(job_for(number)))
         .receive([&](const inbox::added_row& added) { id = added.id; },
                  [&](const caf::error& why) {
-                   id = tl::make_unexpected(inbox::to_failure(why));
+                   id = std::unexpected(inbox::to_failure(why));
                  });
       do // until the service is idle again
         std::this_thread::sleep_for(10ms);
       while (id && rows_.handled() < number);
     }
-    return id.map([](const auto&) {});
+    return id.transform([](const auto&) {});
   }
 
   inbox::pool pool_;

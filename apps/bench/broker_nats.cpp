@@ -85,7 +85,7 @@ private:
 opened_client open_nats(const std::string& url) {
   auto client = std::make_unique<nats_client>();
   if (auto opened = client->open(url); !opened)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   return client;
 }
 

@@ -100,7 +100,7 @@ private:
 opened_client open_rabbitmq(const std::string& url) {
   auto client = std::make_unique<rabbitmq_client>();
   if (auto opened = client->open(url); !opened)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   return client;
 }
 

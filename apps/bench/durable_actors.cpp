@@ -136,7 +136,7 @@ struct host_config : caf::actor_system_config {
 };
 
 void exit_with(const caf::error& why) {
-  or_exit(inbox::expected<void>{tl::unexpect, inbox::to_failure(why)});
+  or_exit(inbox::expected<void>{std::unexpect, inbox::to_failure(why)});
 }
 
 /// An actor's first request adds its rows, which a steady load does not.

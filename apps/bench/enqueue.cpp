@@ -25,7 +25,7 @@ public:
   }
   inbox::expected<void> clear() override { return from_->clear(); }
   inbox::expected<std::size_t> left() override {
-    return from_->left().map([this](std::size_t in_table) {
+    return from_->left().transform([this](std::size_t in_table) {
       return what_ == left_is::in_the_table ? in_table
                                             : rows_ - std::min(in_table, rows_);
     });
@@ -43,7 +43,7 @@ private:
 
 /// A service that only adds: it serves a group without rows.
 inbox::expected<inbox::subscription> unread_queue() {
-  return jobs({}).map([](inbox::subscription queue) {
+  return jobs({}).transform([](inbox::subscription queue) {
     queue.settings.group = "nobody";
     queue.settings.poll_interval = 1h;
     return queue;
@@ -61,7 +61,7 @@ inbox::expected<void> add_by_service(const inbox::pool& over,
   const auto all = new_rows(at_once);
   const auto add = [&](std::size_t count) {
     return service.enqueue_many(group_name, std::span{all}.first(count))
-      .map(to_ids);
+      .transform(to_ids);
   };
   if (auto added = add_all(at_once, add, watch, rows); !added)
     return added;
@@ -86,7 +86,7 @@ inbox::expected<void> add_all(std::size_t at_once, const add_rows& add,
   for (std::size_t added = 0; added < rows.rows();) {
     const auto more = add(std::min(at_once, rows.rows() - added));
     if (!more)
-      return tl::make_unexpected(more.error());
+      return std::unexpected(more.error());
     for (const auto id : *more)
       rows.mark(id);
     added += more->size();

@@ -28,7 +28,7 @@ inbox::expected<inbox::subscription> jobs(const serving& how,
                                           std::string group) {
   auto t = inbox::table::make(described(how));
   if (!t)
-    return tl::make_unexpected(t.error());
+    return std::unexpected(t.error());
   inbox::subscription queue{std::move(group), std::move(*t), {}};
   queue.settings.workers = how.workers;
   queue.settings.prefetch = how.prefetch;
@@ -36,7 +36,7 @@ inbox::expected<inbox::subscription> jobs(const serving& how,
   queue.settings.commit_every = how.commit_every;
   queue.settings.batch = how.batch;
   if (auto checked = inbox::check(queue); !checked)
-    return tl::make_unexpected(checked.error());
+    return std::unexpected(checked.error());
   return queue;
 }
 

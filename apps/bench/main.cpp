@@ -17,23 +17,23 @@ using scenarios = inbox::expected<std::vector<scenario>>;
 scenarios all_scenarios([[maybe_unused]] const options& given) {
   std::vector<scenario> all;
   [[maybe_unused]] const auto add = [&](scenarios more) {
-    return std::move(more).map([&](std::vector<scenario> found) {
+    return std::move(more).transform([&](std::vector<scenario> found) {
       std::move(found.begin(), found.end(), std::back_inserter(all));
     });
   };
 #ifdef BENCH_SQLITE
   if (auto added = add(sqlite_scenarios(given)); !added)
-    return tl::make_unexpected(added.error());
+    return std::unexpected(added.error());
 #endif
 #ifdef BENCH_POSTGRES
   if (!given.url.empty())
     if (auto added = add(postgres_scenarios(given)); !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
 #endif
 #ifdef BENCH_MYSQL
   if (!given.mysql_url.empty())
     if (auto added = add(mysql_scenarios(given)); !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
 #endif
   return all;
 }
@@ -50,7 +50,7 @@ inbox::expected<void> note_database(report& into, const scenario& s) {
   for (const auto& [name, about] : into.databases)
     if (name == database)
       return {};
-  return s.on->about().map([&](facts about) {
+  return s.on->about().transform([&](facts about) {
     into.databases.emplace_back(database, std::move(about));
   });
 }
@@ -68,7 +68,7 @@ inbox::expected<void> add(report& to, const scenario& s) {
         s, rows_for(s, to.given), to.given.rounds,
         [](const std::string& what) { std::cerr << what << '\n'; });
     })
-    .map([&](outcome came) { to.outcomes.push_back(std::move(came)); });
+    .transform([&](outcome came) { to.outcomes.push_back(std::move(came)); });
 }
 
 report run(const options& given, const std::vector<scenario>& all) {

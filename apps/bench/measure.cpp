@@ -11,13 +11,13 @@ constexpr int goes = 5;
 inbox::expected<measured> fill_and_drain(stage& on, const subject& by,
                                          std::size_t rows) {
   if (auto filled = on.fill(rows); !filled)
-    return tl::make_unexpected(filled.error());
+    return std::unexpected(filled.error());
   stopwatch watch{[&] { return on.server_cpu(); }};
   tally counted{rows, [&] { watch.start(); }};
   if (auto drained = by.drain(watch, counted); !drained)
-    return tl::make_unexpected(drained.error());
+    return std::unexpected(drained.error());
   watch.stop();
-  return on.left().map([&](std::size_t left) {
+  return on.left().transform([&](std::size_t left) {
     return measured{watch.spent(), counted.handled(), counted.repeated(), left,
                     counted.latencies()};
   });
@@ -28,7 +28,7 @@ inbox::expected<measured> drain_once(stage& on, const subject& by,
                                      std::size_t rows) {
   auto run = fill_and_drain(on, by, rows);
   if (auto cleared = on.clear(); run && !cleared)
-    return tl::make_unexpected(cleared.error());
+    return std::unexpected(cleared.error());
   return run;
 }
 
@@ -60,7 +60,7 @@ inbox::expected<outcome> measure(const scenario& what, std::size_t rows,
         run = drain_once(*what.on, by, rows);
       }
       if (!run)
-        return tl::make_unexpected(
+        return std::unexpected(
           std::move(run).error().in_subscription(what.name + " by " + by.name));
       came.subjects[turn].runs.push_back(*run);
     }

@@ -7,7 +7,7 @@ namespace bench {
 inbox::expected<mysql_link> mysql_link::open(const std::string& url) {
   const auto to = inbox::mysql::read_address(url);
   if (!to)
-    return tl::make_unexpected(to.error());
+    return std::unexpected(to.error());
   mysql_link made{mysql_init(nullptr)};
   const auto text = [](const std::string& s) {
     return s.empty() ? nullptr : s.c_str();
@@ -20,10 +20,10 @@ inbox::expected<mysql_link> mysql_link::open(const std::string& url) {
   return made
     .run("SET NAMES utf8mb4; SET time_zone = '+00:00'; SET SESSION TRANSACTION "
          "ISOLATION LEVEL READ COMMITTED")
-    .map([&](auto&&) { return std::move(made); });
+    .transform([&](auto&&) { return std::move(made); });
 }
 
-tl::unexpected<inbox::failure> mysql_link::failed() const {
+std::unexpected<inbox::failure> mysql_link::failed() const {
   return inbox::refuse(inbox::errc::statement, mysql_error(link_.get()));
 }
 

@@ -33,7 +33,7 @@ public:
 
 private:
   explicit mysql_link(MYSQL* m) : link_{m} {}
-  tl::unexpected<inbox::failure> failed() const;
+  std::unexpected<inbox::failure> failed() const;
 
   std::unique_ptr<MYSQL, close_mysql> link_;
 };

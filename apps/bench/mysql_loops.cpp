@@ -51,7 +51,7 @@ run_workers(const mysql_loop& loop, stopwatch& watch,
   for (std::uint32_t i = 0; i < loop.connections; ++i) {
     auto link = mysql_link::open(loop.url);
     if (!link)
-      return tl::make_unexpected(link.error());
+      return std::unexpected(link.error());
     hands.push_back(std::move(*link));
   }
   std::vector<inbox::expected<void>> results(hands.size());
@@ -72,15 +72,15 @@ run_workers(const mysql_loop& loop, stopwatch& watch,
 inbox::expected<std::vector<std::int64_t>>
 some_rows(mysql_link& on, std::uint32_t count, tally& rows) {
   if (auto begun = on.run(begin); !begun)
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
   const auto claimed = on.run(due(count, inbox::host_now()));
   if (!claimed)
-    return tl::make_unexpected(claimed.error());
+    return std::unexpected(claimed.error());
   auto ids = handle(claimed->front(), rows);
   if (!ids.empty())
     if (auto acked = on.run("DELETE FROM " + table + within(ids)); !acked)
-      return tl::make_unexpected(acked.error());
-  return on.run("COMMIT").map([&](auto&&) { return std::move(ids); });
+      return std::unexpected(acked.error());
+  return on.run("COMMIT").transform([&](auto&&) { return std::move(ids); });
 }
 
 inbox::expected<void> one_trip_a_claim(mysql_link& on, std::uint32_t count,
@@ -93,10 +93,10 @@ inbox::expected<void> one_trip_a_claim(mysql_link& on, std::uint32_t count,
     const auto done = on.run(ends + begin + "; "
                              + due(count, inbox::host_now()));
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
     held = handle(done->back(), rows);
   } while (!held.empty());
-  return on.run("COMMIT").map([](auto&&) {});
+  return on.run("COMMIT").transform([](auto&&) {});
 }
 
 /// Rows in hand, and what shows that they are ours.
@@ -160,10 +160,10 @@ inbox::expected<held_rows> claim(mysql_link& on, const mysql_loop& loop,
   const auto done = on.run(begin + "; "
                            + (settles ? settle(*before) + "; " : "") + select);
   if (!done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   if (settles)
     if (auto acked = check_acked((*done)[1], before->ids.size()); !acked)
-      return tl::make_unexpected(acked.error());
+      return std::unexpected(acked.error());
   from.claimed(done->back());
   held_rows held{handle(done->back(), rows), now + std::chrono::seconds{30}};
   const auto acquire = held.ids.empty()
@@ -171,7 +171,7 @@ inbox::expected<held_rows> claim(mysql_link& on, const mysql_loop& loop,
                          : "UPDATE " + table + " SET locked_until = "
                              + quoted(held.token) + ", attempt = attempt + 1"
                              + within(held.ids) + "; ";
-  return on.run(acquire + "COMMIT").map([&](auto&&) {
+  return on.run(acquire + "COMMIT").transform([&](auto&&) {
     return std::move(held);
   });
 }
@@ -183,7 +183,7 @@ inbox::expected<void> fused(mysql_link& on, const mysql_loop& loop, mark from,
     const auto since = from.begin();
     auto claimed = claim(on, loop, from, since, &held, rows);
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     held = std::move(*claimed);
     is_marked = !since.empty(); // the last claim has looked at all rows
   }
@@ -195,12 +195,12 @@ inbox::expected<void> batch_by_batch(mysql_link& on, const mysql_loop& loop,
   for (mark none{false};;) {
     const auto held = claim(on, loop, none, {}, nullptr, rows);
     if (!held)
-      return tl::make_unexpected(held.error());
+      return std::unexpected(held.error());
     if (held->ids.empty())
       return {};
     const auto acked = on.run(settle(*held));
     if (!acked)
-      return tl::make_unexpected(acked.error());
+      return std::unexpected(acked.error());
     if (auto all = check_acked(acked->front(), held->ids.size()); !all)
       return all;
   }
@@ -214,7 +214,7 @@ inbox::expected<void> mysql_row_lock(const mysql_loop& loop, stopwatch& watch,
     for (;;) {
       const auto ids = some_rows(on, loop.rows, rows);
       if (!ids)
-        return tl::make_unexpected(ids.error());
+        return std::unexpected(ids.error());
       if (ids->empty())
         return {};
     }

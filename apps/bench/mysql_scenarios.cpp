@@ -71,7 +71,7 @@ scenario shared_commits(std::shared_ptr<stage> on, const std::string& url) {
 
 inbox::expected<std::vector<scenario>> mysql_scenarios(const options& given) {
   const auto& url = given.mysql_url;
-  return mysql_stage::open(url).map([&](std::shared_ptr<mysql_stage> on) {
+  return mysql_stage::open(url).transform([&](std::shared_ptr<mysql_stage> on) {
     std::vector all{lease(on, url, 100), lease(on, url, 1000),
                     row_lock(on, url, 1), row_lock(on, url, 4),
                     shared_commits(on, url)};

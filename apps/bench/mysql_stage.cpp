@@ -47,7 +47,7 @@ mysql_stage::~mysql_stage() {
 
 inbox::expected<std::shared_ptr<mysql_stage>>
 mysql_stage::open(const std::string& url) {
-  return mysql_link::open(url).map([](mysql_link on) {
+  return mysql_link::open(url).transform([](mysql_link on) {
     std::shared_ptr<mysql_stage> stage{new mysql_stage{std::move(on)}};
     stage->find_server();
     return stage;
@@ -55,7 +55,7 @@ mysql_stage::open(const std::string& url) {
 }
 
 inbox::expected<std::string> mysql_stage::ask(const std::string& query) {
-  return on_.run(query).map([](const std::vector<mysql_rows>& all) {
+  return on_.run(query).transform([](const std::vector<mysql_rows>& all) {
     const auto row = mysql_fetch_row(all.front().get());
     return std::string{row && row[0] ? row[0] : ""};
   });
@@ -75,17 +75,18 @@ inbox::expected<void> mysql_stage::fill(std::size_t rows) {
                             insert(rows), "ANALYZE TABLE " + mysql_table};
   for (const auto& text : texts)
     if (auto ran = on_.run(text); !ran)
-      return tl::make_unexpected(ran.error());
+      return std::unexpected(ran.error());
   return {};
 }
 
 inbox::expected<void> mysql_stage::clear() {
-  return on_.run("DROP TABLE IF EXISTS " + mysql_table).map([](const auto&) {});
+  return on_.run("DROP TABLE IF EXISTS " + mysql_table)
+    .transform([](const auto&) {});
 }
 
 inbox::expected<std::size_t> mysql_stage::left() {
   return ask("SELECT count(*) FROM " + mysql_table)
-    .map([](const std::string& n) { return std::stoul(n); });
+    .transform([](const std::string& n) { return std::stoul(n); });
 }
 
 std::optional<inbox::duration> mysql_stage::server_cpu() {
@@ -99,7 +100,7 @@ inbox::expected<facts> mysql_stage::about() {
   for (const auto* setting : told) {
     auto now = ask(std::string{"SELECT @@"} + setting);
     if (!now)
-      return tl::make_unexpected(now.error());
+      return std::unexpected(now.error());
     all.emplace_back(setting, *now);
   }
   all.emplace_back("server CPU", server_ ? "read" : "not on this machine");

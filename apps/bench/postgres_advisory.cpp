@@ -44,19 +44,19 @@ inbox::expected<bool> one_row(pg_hand& hand, tally& rows) {
   pg_values with{inbox::host_now(), {}, {}};
   const auto locked = on.run_prepared("claim", hand.claim, with);
   if (!locked)
-    return tl::make_unexpected(locked.error());
+    return std::unexpected(locked.error());
   if (PQntuples(locked->get()) == 0)
     return false;
   const std::vector<std::int64_t> held{integer_at(*locked, 0, 0)};
   with.ids = held;
   const auto taken = on.run_prepared("take", take, with);
   if (!taken)
-    return tl::make_unexpected(taken.error());
+    return std::unexpected(taken.error());
   inbox::expected<void> ended;
   if (!handle(*taken, rows).empty())
-    ended = on.run_prepared("end", end, with).map([](auto&&) {});
+    ended = on.run_prepared("end", end, with).transform([](auto&&) {});
   return ended.and_then([&] { return on.run_prepared("unlock", unlock, with); })
-    .map([](auto&&) { return true; });
+    .transform([](auto&&) { return true; });
 }
 
 } // namespace
@@ -65,10 +65,10 @@ inbox::expected<void> advisory(pg_loop loop, stopwatch& watch, tally& rows) {
   // As many candidates as there are hands, so that one of them is free.
   loop.claim = lock_due(2 * loop.connections);
   return run_workers(loop, watch, [&](pg_hand& hand) -> inbox::expected<void> {
-    auto more = prepare(hand).map([] { return true; });
+    auto more = prepare(hand).transform([] { return true; });
     while (more && *more)
       more = one_row(hand, rows);
-    return more.map([](bool) {});
+    return more.transform([](bool) {});
   });
 }
 

@@ -32,7 +32,7 @@ inbox::expected<inbox::subscription> queue_in(const std::string& table) {
                   {"locked_until", locked_until},
                   {"processed_at", processed_at},
                   {"payload", payload}};
-  return inbox::table::make(std::move(spec)).map([](inbox::table t) {
+  return inbox::table::make(std::move(spec)).transform([](inbox::table t) {
     return inbox::subscription{std::string{group_name}, std::move(t), {}};
   });
 }
@@ -83,7 +83,7 @@ public:
 
   inbox::expected<void> clear() override {
     return on_.run("DROP TABLE IF EXISTS " + crowded + ", " + alone)
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   }
 
   /// Of the two, what is left in the one that was worked on.
@@ -94,7 +94,7 @@ public:
                            + " WHERE processed_at IS NULL AND id <= "
                            + std::to_string(rows_));
       if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
       least = std::min<std::size_t>(least,
                                     std::stoul(PQgetvalue(found->get(), 0, 0)));
     }
@@ -112,10 +112,10 @@ private:
                              const std::vector<layer>& layers) {
     const auto queue = queue_in(table);
     if (!queue)
-      return tl::make_unexpected(queue.error());
+      return std::unexpected(queue.error());
     const auto ddl = inbox::postgres::dialect{}.ddl(*queue);
     if (!ddl)
-      return tl::make_unexpected(ddl.error());
+      return std::unexpected(ddl.error());
     std::vector<std::string> texts{
       "DROP TABLE IF EXISTS " + table, *ddl,
       "ALTER TABLE " + table + " SET (autovacuum_enabled = off)",
@@ -128,7 +128,7 @@ private:
       + table);
     for (const auto& text : texts)
       if (auto ran = on_.run(text); !ran)
-        return tl::make_unexpected(ran.error());
+        return std::unexpected(ran.error());
     return {};
   }
 
@@ -147,17 +147,17 @@ public:
                                         const std::string& table) {
     const auto over = inbox::postgres::pool(url);
     if (!over.to)
-      return tl::make_unexpected(over.to.error());
+      return std::unexpected(over.to.error());
     auto set = queue_in(table).and_then([](const inbox::subscription& queue) {
       return inbox::postgres::dialect{}.build(queue);
     });
     if (!set)
-      return tl::make_unexpected(set.error());
+      return std::unexpected(set.error());
     claimant made{(*over.to)->connect(), std::move(*set)};
     if (auto opened = made.on_->open(); !opened)
-      return tl::make_unexpected(opened.error());
+      return std::unexpected(opened.error());
     if (auto ready = made.on_->prepare(made.statements_); !ready)
-      return tl::make_unexpected(ready.error());
+      return std::unexpected(ready.error());
     return made;
   }
 
@@ -168,7 +168,7 @@ public:
                                                 rows.rows() - rows.handled());
       auto claimed = claim(static_cast<std::uint32_t>(wanted), rows);
       if (!claimed)
-        return tl::make_unexpected(claimed.error());
+        return std::unexpected(claimed.error());
       if (claimed->rows->size() == 0)
         return inbox::refuse(inbox::errc::statement, "a claim found no row");
       if (auto done = settle(*claimed, rows); !done)
@@ -204,7 +204,7 @@ private:
     for (std::size_t i = 0; i < claimed.rows->size(); ++i) {
       const auto d = inbox::delivery::from_row(statements_, claimed, i, i + 1);
       if (!d)
-        return tl::make_unexpected(d.error());
+        return std::unexpected(d.error());
       rows.mark(*d->id().as_integer());
       t.settlements.push_back(inbox::settle(*d, inbox::ack()).end);
     }
@@ -239,9 +239,9 @@ postgres_backlog_scenarios(std::shared_ptr<stage> tells, const std::string& url,
     for (const std::uint32_t size : {1, 100}) {
       auto on = pg_link::open(url);
       if (!on)
-        return tl::make_unexpected(on.error());
+        return std::unexpected(on.error());
       if (auto quiet = on->run("SET client_min_messages = warning"); !quiet)
-        return tl::make_unexpected(quiet.error());
+        return std::unexpected(quiet.error());
       all.push_back({"postgres.backlog.k" + std::to_string(size)
                        + (is_stale ? ".stale" : ""),
                      std::make_shared<backlog_stage>(std::move(*on), tells,

@@ -33,11 +33,11 @@ public:
   open(const std::string& url, std::size_t at_once, bool in_transaction) {
     auto on = pg_link::open(url);
     if (!on)
-      return tl::make_unexpected(on.error());
+      return std::unexpected(on.error());
     const auto rows = std::min(at_once, most_values);
     return on->prepare("one", insert_of(1))
       .and_then([&] { return on->prepare("several", insert_of(rows)); })
-      .map([&] {
+      .transform([&] {
         return raw_producer{std::move(*on), rows,
                             in_transaction || at_once > rows,
                             new_rows(at_once)};
@@ -48,13 +48,13 @@ public:
     ids added;
     if (in_transaction_)
       if (auto begun = on_.run("BEGIN"); !begun)
-        return tl::make_unexpected(begun.error());
+        return std::unexpected(begun.error());
     while (added.size() < rows)
       if (auto done = insert(rows - added.size(), added); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     if (in_transaction_)
       if (auto done = on_.run("COMMIT"); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     return added;
   }
 
@@ -74,7 +74,7 @@ private:
       values.insert(values.end(),
                     {group_name.data(), due.c_str(), row.payload.c_str()});
     return on_.run_prepared(rows == 1 ? "one" : "several", values)
-      .map([&](const pg_result& r) {
+      .transform([&](const pg_result& r) {
         for (int i = 0; i < PQntuples(r.get()); ++i)
           added.push_back(integer_at(r, i, 0));
       });
@@ -91,7 +91,7 @@ inbox::expected<void> add_by_loop(const std::string& url, std::size_t at_once,
                                   tally& rows) {
   auto by = raw_producer::open(url, at_once, in_transaction);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   return add_all(
     at_once, [&](std::size_t count) { return by->add(count); }, watch, rows);
 }
@@ -101,17 +101,18 @@ inbox::expected<void> add_by_caller(const std::string& url, std::size_t at_once,
                                     stopwatch& watch, tally& rows) {
   auto queue = jobs({});
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   pqxx::connection on{url};
   const auto all = new_rows(at_once);
   const auto add = [&](std::size_t count) {
     pqxx::work tx{on};
-    auto added = count == 1
-                   ? inbox::postgres::enqueue(tx, *queue, all[0])
-                       .map([](const inbox::value& id) { return to_ids({id}); })
-                   : inbox::postgres::enqueue_many(tx, *queue,
-                                                   std::span{all}.first(count))
-                       .map(to_ids);
+    auto added = count == 1 ? inbox::postgres::enqueue(tx, *queue, all[0])
+                                .transform([](const inbox::value& id) {
+                                  return to_ids({id});
+                                })
+                            : inbox::postgres::enqueue_many(
+                                tx, *queue, std::span{all}.first(count))
+                                .transform(to_ids);
     tx.commit();
     return added;
   };

@@ -34,8 +34,9 @@ inbox::expected<inbox::subscription>
 indexed_queue(const std::string& url, const inbox::subscription_settings& how) {
   return inbox::standard_queue(std::string{group_name}, how, fair_bench_table)
     .and_then([&url](const inbox::subscription& queue) {
-      return inbox::admin{inbox::postgres::pool(url)}.create_tables(queue).map(
-        [&queue] { return queue; });
+      return inbox::admin{inbox::postgres::pool(url)}
+        .create_tables(queue)
+        .transform([&queue] { return queue; });
     });
 }
 
@@ -63,7 +64,7 @@ inbox::expected<double> pages_touched(pg_link& link) {
       return link.run("SELECT blks_hit + blks_read FROM pg_stat_database "
                       "WHERE datname = current_database()");
     })
-    .map([](const pg_result& sum) {
+    .transform([](const pg_result& sum) {
       return std::stod(PQgetvalue(sum.get(), 0, 0));
     });
 }
@@ -74,7 +75,7 @@ inbox::expected<void> drain_keys(const std::string& name,
   auto link = pg_link::open(url);
   auto holder = pg_link::open(url);
   if (!link || !holder)
-    return tl::make_unexpected((link ? holder : link).error());
+    return std::unexpected((link ? holder : link).error());
   const auto queue = indexed_queue(url, load.settings);
   const auto before
     = fill_keys(*link, load, rows.rows())
@@ -105,7 +106,7 @@ inbox::expected<void> drain_keys(const std::string& name,
         fmt::format("DELETE FROM {} WHERE run_at > now() OR payload = ''",
                     fair_bench_table));
     })
-    .map([](const pg_result&) {});
+    .transform([](const pg_result&) {});
 }
 
 subject keyed_subject(const std::string& name, const std::string& url,
@@ -122,9 +123,9 @@ inbox::expected<void> overtake(const std::string& url, stopwatch& watch,
   using std::chrono::steady_clock;
   auto link = pg_link::open(url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   const auto run = [&link](const std::string& text) {
-    return link->run(text).map([](const pg_result&) {});
+    return link->run(text).transform([](const pg_result&) {});
   };
   std::counting_semaphore<> started{0};
   inbox::service service{inbox::postgres::pool(url)};

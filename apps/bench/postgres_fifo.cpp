@@ -37,12 +37,12 @@ inbox::expected<pg_result> next_head(pg_hand& hand,
            .and_then([&] { return on.queue("claim", hand.claim, with); })
            .and_then([&] { return on.sync(); });
   for (int others = settles ? 2 : 1; sent && others > 0; --others)
-    sent = on.next().map([](const pg_result&) {});
+    sent = on.next().transform([](const pg_result&) {});
   if (!sent)
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   auto claimed = on.next();
   if (auto ended = on.synced(); !ended)
-    return tl::make_unexpected(ended.error());
+    return std::unexpected(ended.error());
   return claimed;
 }
 
@@ -58,7 +58,7 @@ inbox::expected<void> drain(pg_hand& hand, const inbox::statement_set& set,
     const auto claimed = next_head(hand, set.at(inbox::event::guard).front(),
                                    before, with);
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     held = handle(*claimed, rows);
     before = with;
   } while (!held.empty());
@@ -86,13 +86,13 @@ inbox::expected<void> head_claims(const pg_loop& loop, stopwatch& watch,
 inbox::expected<scenario> postgres_fifo_scenario(const std::string& url) {
   auto on = postgres_stage::open(url, 50, fifo_groups());
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   auto by = pg_link::open(url);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   auto set = statements(inbox::postgres::dialect{}, fifo_serving);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const subject library{"inbox", fifo_sessions,
                         [=](stopwatch& watch, tally& rows) {
                           return drain_by_library(
@@ -109,7 +109,7 @@ inbox::expected<scenario> postgres_fifo_scenario(const std::string& url) {
     return link
       ->run("CREATE INDEX ON " + std::string{table_name}
             + " (name, locked_until) WHERE locked_until IS NOT NULL")
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   };
   return scenario{"postgres.fifo" + std::to_string(fifo_count),
                   std::make_shared<furnished_stage>(*on, index_leases),

@@ -18,7 +18,7 @@ public:
          {"BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT count(*) FROM "
                                                    "pg_class"})
       if (auto held = by_.run(text); !held)
-        return tl::make_unexpected(held.error());
+        return std::unexpected(held.error());
     return {};
   }
 
@@ -45,9 +45,9 @@ inbox::expected<std::shared_ptr<stage>> hold_snapshot(std::shared_ptr<stage> in,
                                                       const std::string& url) {
   auto by = pg_link::open(url);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   if (auto quiet = by->run("SET client_min_messages = error"); !quiet)
-    return tl::make_unexpected(quiet.error());
+    return std::unexpected(quiet.error());
   return std::make_shared<held_stage>(std::move(in), std::move(*by));
 }
 

@@ -47,7 +47,7 @@ inbox::expected<void> feed(const std::string& url, const stream& how,
                            arrivals& at, stopwatch& watch, tally& rows) {
   auto by = pg_link::open(url);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   const auto text = insert_one_and_announce();
   auto waits_for = rows.rows();
   const auto wait = [&] {
@@ -62,7 +62,7 @@ inbox::expected<void> feed(const std::string& url, const stream& how,
     std::this_thread::sleep_until(due);
     at.send(id);
     if (auto added = by->run(text); !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
     if (how.is_idle && !wait())
       return inbox::refuse(inbox::errc::timed_out, "a row was not handled");
   }
@@ -82,7 +82,7 @@ inbox::expected<void> by_library(inbox::service service, const std::string& url,
   arrivals at{rows.rows()};
   auto queue = jobs({.prefetch = how.prefetch});
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   queue->settings.poll_interval = 1h;
   service.serve(*queue, inbox::adapt([&](std::span<const std::byte>,
                                          inbox::context& about) {
@@ -136,7 +136,7 @@ inbox::expected<scenario> made(const stream& how, policy scheduler,
                  return inbox::postgres::dialect{}.build(queue);
                });
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const pg_loop loop{url, *set, 1, how.prefetch};
   const subject library{"inbox", 9, [=](stopwatch& watch, tally& rows) {
                           return by_library(scheduler, url, how, watch, rows);
@@ -161,7 +161,7 @@ postgres_latency_scenarios(std::shared_ptr<stage> on, const std::string& url) {
     for (const auto scheduler : {policy::sharing, policy::stealing}) {
       auto one = made(how, scheduler, on, url);
       if (!one)
-        return tl::make_unexpected(one.error());
+        return std::unexpected(one.error());
       all.push_back(std::move(*one));
     }
   return all;

@@ -32,7 +32,7 @@ struct producer {
     auto adds = pg_link::open(url);
     auto visits = pg_link::open(url);
     if (!adds || !visits)
-      return tl::make_unexpected(adds ? visits.error() : adds.error());
+      return std::unexpected(adds ? visits.error() : adds.error());
     return producer{std::move(*adds), std::move(*visits)};
   }
 
@@ -47,13 +47,13 @@ struct producer {
       for (std::size_t i = 0; i < now; ++i)
         at.send(++sent);
       if (auto added = adds.run(insert_and_announce(now)); !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
       if (!visit.valid() && sent >= rows / 3)
         visit = std::async(std::launch::async, [this] {
           return visits.run("VACUUM (ANALYZE) " + held_table);
         });
     }
-    return visit.get().map([](const pg_result&) {});
+    return visit.get().transform([](const pg_result&) {});
   }
 
   pg_link adds;
@@ -93,7 +93,7 @@ subject held_stream(std::string name, const std::string& url, bool is_held) {
             auto holder = pg_link::open(url);
             if (!by || !holder)
               return inbox::expected<void>{
-                tl::make_unexpected(by ? holder.error() : by.error())};
+                std::unexpected(by ? holder.error() : by.error())};
             if (is_held)
               if (auto held = begin_snapshot(*holder); !held)
                 return held;

@@ -30,14 +30,14 @@ inbox::expected<void> batch_by_batch(const pg_loop& loop, pg_hand& hand,
     auto with = from_now(loop);
     auto claimed = hand.on.run_prepared("claim", hand.claim, with);
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     const auto ids = handle(*claimed, rows);
     if (ids.empty())
       return {};
     with.ids = ids;
     const auto acked = hand.on.run_prepared("ack", hand.ack, with);
     if (!acked)
-      return tl::make_unexpected(acked.error());
+      return std::unexpected(acked.error());
     if (auto checked = check_acked(*acked, ids.size()); !checked)
       return checked;
   }
@@ -85,10 +85,10 @@ inbox::expected<pg_result> settle_and_claim(pg_hand& hand,
       return check_acked(acked, before.ids.size());
     });
   if (!sent)
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   auto claimed = on.next();
   if (auto ended = on.synced(); !ended)
-    return tl::make_unexpected(ended.error());
+    return std::unexpected(ended.error());
   return claimed;
 }
 
@@ -106,7 +106,7 @@ inbox::expected<void> fused(const pg_loop& loop, pg_hand& hand, tally& rows,
     const auto claimed = settle_and_claim(hand, before, with,
                                           since.has_value());
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     held = handle(*claimed, rows);
     from.claimed(*claimed);
     before = with;

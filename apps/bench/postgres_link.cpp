@@ -19,7 +19,7 @@ inbox::expected<pg_link> pg_link::open(const std::string& url) {
   return link;
 }
 
-tl::unexpected<inbox::failure> pg_link::failed() const {
+std::unexpected<inbox::failure> pg_link::failed() const {
   return inbox::refuse(inbox::errc::statement, PQerrorMessage(link_.get()));
 }
 
@@ -38,7 +38,7 @@ inbox::expected<pg_result> pg_link::run(const std::string& text) {
 inbox::expected<void> pg_link::prepare(const char* name,
                                        const std::string& text) {
   return checked(PQprepare(link_.get(), name, text.c_str(), 0, nullptr))
-    .map([](auto&&) {});
+    .transform([](auto&&) {});
 }
 
 inbox::expected<pg_result> pg_link::run_prepared(const char* name,

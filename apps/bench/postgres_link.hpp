@@ -68,7 +68,7 @@ private:
   explicit pg_link(PGconn* c) : link_{c} {}
 
   inbox::expected<pg_result> checked(PGresult* r) const;
-  tl::unexpected<inbox::failure> failed() const;
+  std::unexpected<inbox::failure> failed() const;
 
   std::unique_ptr<PGconn, close_link> link_;
 };

@@ -19,7 +19,7 @@ inbox::expected<void> work_off(const pg_loop& loop, pg_hand& hand, arrivals& at,
       now, inbox::lease_end(now, loop.statements->of().settings.lease), {}};
     const auto claimed = hand.on.run_prepared("claim", hand.claim, with);
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     for (int i = 0; i < PQntuples(claimed->get()); ++i)
       at.begin(integer_at(*claimed, i, 0));
     const auto held = handle(*claimed, rows);
@@ -27,7 +27,7 @@ inbox::expected<void> work_off(const pg_loop& loop, pg_hand& hand, arrivals& at,
       return {};
     with.ids = held;
     if (auto acked = hand.on.run_prepared("ack", hand.ack, with); !acked)
-      return tl::make_unexpected(acked.error());
+      return std::unexpected(acked.error());
     if (held.size() < loop.rows)
       return {};
   }
@@ -39,9 +39,9 @@ inbox::expected<void> listen(const pg_loop& loop, pg_hand& hand, arrivals& at,
                              std::promise<void>& ready, tally& rows) {
   auto ear = pg_link::open(loop.url);
   if (!ear)
-    return tl::make_unexpected(ear.error());
+    return std::unexpected(ear.error());
   if (auto heard = ear->run("LISTEN " + std::string{table_name}); !heard)
-    return tl::make_unexpected(heard.error());
+    return std::unexpected(heard.error());
   ready.set_value();
   while (rows.handled() < rows.rows()) {
     if (auto heard = ear->await_announcement(listen_patience); !heard)
@@ -65,7 +65,7 @@ inbox::expected<void> begin_snapshot(pg_link& by) {
   return by.run("BEGIN ISOLATION LEVEL REPEATABLE READ")
     .and_then(
       [&](const pg_result&) { return by.run("SELECT count(*) FROM pg_class"); })
-    .map([](const pg_result&) {});
+    .transform([](const pg_result&) {});
 }
 
 } // namespace bench

@@ -115,7 +115,7 @@ public:
       "'r' AND relnamespace = 'inbox_bench_long'::regnamespace) FROM "
       "pg_stat_database WHERE datname = current_database()");
     if (!read)
-      return tl::make_unexpected(read.error());
+      return std::unexpected(read.error());
     const auto cell = [&read](int column) {
       return std::stod(PQgetvalue(read->get(), 0, column));
     };
@@ -207,7 +207,7 @@ inbox::expected<std::int64_t> produce(pg_link& database, const options& given,
   return database
     .run(insert_jobs(added + 1, wanted, is_mixed)
          + (is_mixed ? insert_others(added + 1, wanted) : ""))
-    .map([wanted](const pg_result&) { return wanted; });
+    .transform([wanted](const pg_result&) { return wanted; });
 }
 
 inbox::expected<void> feed_long_run(pg_link& database, const options& given,
@@ -216,7 +216,7 @@ inbox::expected<void> feed_long_run(pg_link& database, const options& given,
   constexpr std::uint32_t lines = 60;
   auto holder = pg_link::open(given.url);
   if (!holder)
-    return tl::make_unexpected(holder.error());
+    return std::unexpected(holder.error());
   long_run_report report{database, counts};
   const auto begun = steady_clock::now();
   const auto seconds = [begun] {
@@ -232,7 +232,7 @@ inbox::expected<void> feed_long_run(pg_link& database, const options& given,
             holds ? "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1"
                   : "ROLLBACK");
           !changed)
-        return tl::make_unexpected(changed.error());
+        return std::unexpected(changed.error());
     while (added && seconds() * lines < (line + 1.0) * given.long_run_seconds)
       added = produce(database, given, seconds(), *added, counts.jobs);
     done = added.and_then([&](std::int64_t jobs) {
@@ -247,7 +247,7 @@ inbox::expected<void> feed_long_run(pg_link& database, const options& given,
 inbox::expected<void> postgres_long_run(const options& given) {
   auto database = pg_link::open(given.url);
   if (!database)
-    return tl::make_unexpected(database.error());
+    return std::unexpected(database.error());
   const auto pool = inbox::postgres::pool(given.url);
   long_run_counts counts;
   inbox::service service{pool};
@@ -267,7 +267,7 @@ inbox::expected<void> postgres_long_run(const options& given) {
     .and_then([&] { return feed_long_run(*database, given, service, counts); })
     .and_then([&] { return service.stop(); })
     .and_then([&] { return database->run(drop_long_run); })
-    .map([](const pg_result&) {});
+    .transform([](const pg_result&) {});
 }
 
 } // namespace bench

@@ -35,7 +35,7 @@ inbox::expected<void> drain_and_tell(const std::string& url, stopwatch& watch,
   serve_rows(service, jobs(metrics_serving), rows);
   const auto told = inbox::monitor::open(service, {.port = 0});
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   const std::jthread asks{ask, told->port()};
   return drain(service, watch, rows);
 }

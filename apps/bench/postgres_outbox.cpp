@@ -62,7 +62,7 @@ inbox::expected<void> publish(const std::string& url, stopwatch& watch,
   watch.start();
   return for_each_row(workers, rows, [&](std::uint32_t, std::int64_t row) {
     return out(inbox::outgoing{std::string{group_name}, payload})
-      .map([&rows, row] { rows.mark(row); });
+      .transform([&rows, row] { rows.mark(row); });
   });
 }
 
@@ -75,11 +75,11 @@ open_links(const std::string& url, const std::vector<std::string>& statements) {
   for (std::uint32_t i = 0; i < workers; ++i) {
     auto link = pg_link::open(url);
     if (!link)
-      return tl::make_unexpected(link.error());
+      return std::unexpected(link.error());
     for (std::size_t n = 0; n < statements.size(); ++n)
       if (auto ok = link->prepare(std::to_string(n).c_str(), statements[n]);
           !ok)
-        return tl::make_unexpected(ok.error());
+        return std::unexpected(ok.error());
     all.push_back(std::move(*link));
   }
   return all;
@@ -91,11 +91,11 @@ inbox::expected<void> raw_publish(const std::string& url, stopwatch& watch,
                           {"INSERT INTO inbox_bench_records (name, payload) "
                            "VALUES ($1, $2) RETURNING id"});
   if (!links)
-    return tl::make_unexpected(links.error());
+    return std::unexpected(links.error());
   watch.start();
   return for_each_row(workers, rows, [&](std::uint32_t t, std::int64_t row) {
     const std::array<const char*, 2> with{group_name.data(), payload.c_str()};
-    return (*links)[t].run_prepared("0", with).map(
+    return (*links)[t].run_prepared("0", with).transform(
       [&](const pg_result&) { rows.mark(row); });
   });
 }
@@ -133,12 +133,12 @@ inbox::expected<void> raw_deliver(const std::string& url, stopwatch& watch,
                                   tally& rows) {
   const auto by = inbox::postgres::dialect{}.records(bench_records(false));
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   auto links = open_links(
     url, {by->state.text, "UPDATE inbox_bench_records SET processed_at = "
                           "now() WHERE id = $1 AND processed_at IS NULL"});
   if (!links)
-    return tl::make_unexpected(links.error());
+    return std::unexpected(links.error());
   watch.start();
   return for_each_row(workers, rows, [&](std::uint32_t t, std::int64_t row) {
     const auto id = std::to_string(row);
@@ -146,7 +146,7 @@ inbox::expected<void> raw_deliver(const std::string& url, stopwatch& watch,
     auto& on = (*links)[t];
     return on.run_prepared("0", with)
       .and_then([&](const pg_result&) { return on.run_prepared("1", with); })
-      .map([&](const pg_result&) { rows.mark(row); });
+      .transform([&](const pg_result&) { rows.mark(row); });
   });
 }
 
@@ -184,7 +184,7 @@ inbox::expected<void> raw_relay(const std::string& url, stopwatch& watch,
   const auto work = [&]() -> inbox::expected<void> {
     auto on = pg_link::open(url);
     if (!on)
-      return tl::make_unexpected(on.error());
+      return std::unexpected(on.error());
     while (true) {
       const auto found = on->run(
         "BEGIN; SELECT id, payload FROM "
@@ -192,7 +192,7 @@ inbox::expected<void> raw_relay(const std::string& url, stopwatch& watch,
         "processed_at IS NULL ORDER BY due, id LIMIT 100 "
         "FOR UPDATE SKIP LOCKED");
       if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
       std::string ids;
       for (int i = 0; i < PQntuples(found->get()); ++i) {
         ids += (i > 0 ? "," : "") + std::string{PQgetvalue(found->get(), i, 0)};
@@ -204,7 +204,7 @@ inbox::expected<void> raw_relay(const std::string& url, stopwatch& watch,
                       "WHERE id IN ("
                         + ids + "); COMMIT");
       if (!done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
       if (ids.empty())
         return {};
     }
@@ -236,7 +236,7 @@ postgres_outbox_scenarios(const std::shared_ptr<stage>& tells,
   const auto empty = open_records(tells, url, false);
   const auto full = open_records(tells, url, true);
   if (!empty || !full)
-    return tl::make_unexpected((empty ? full : empty).error());
+    return std::unexpected((empty ? full : empty).error());
   return std::vector<scenario>{
     {"postgres.outbox.publish",
      *empty,

@@ -26,10 +26,10 @@ inbox::expected<std::vector<scenario>>
 postgres_queues_scenarios(const std::string& url) {
   auto on = postgres_stage::open(url, 50, groups());
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   auto set = statements(inbox::postgres::dialect{}, queues_serving);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const subject library{
     "inbox", queues_sessions, [=](stopwatch& watch, tally& rows) {
       return drain_by_library(

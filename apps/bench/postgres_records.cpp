@@ -31,11 +31,11 @@ public:
                        "generate_series(1, "
                      + std::to_string(rows) + "); ANALYZE inbox_bench_records"
                  : std::string{};
-    return by_.run(create_records + records).map([](const pg_result&) {});
+    return by_.run(create_records + records).transform([](const pg_result&) {});
   }
   inbox::expected<void> clear() override {
     return by_.run("DROP TABLE IF EXISTS inbox_bench_records")
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   }
   /// Records that nobody has processed; those that were just added wait.
   inbox::expected<std::size_t> left() override {
@@ -44,7 +44,7 @@ public:
     return by_
       .run(
         "SELECT count(*) FROM inbox_bench_records WHERE processed_at IS NULL")
-      .map([](const pg_result& all) {
+      .transform([](const pg_result& all) {
         return static_cast<std::size_t>(
           std::atoll(PQgetvalue(all.get(), 0, 0)));
       });
@@ -78,10 +78,11 @@ inbox::table bench_records(bool is_relayed) {
 inbox::expected<std::shared_ptr<stage>>
 open_records(std::shared_ptr<stage> tells, const std::string& url,
              bool is_full) {
-  return pg_link::open(url).map([&](pg_link link) -> std::shared_ptr<stage> {
-    return std::make_shared<records_stage>(std::move(tells), std::move(link),
-                                           is_full);
-  });
+  return pg_link::open(url).transform(
+    [&](pg_link link) -> std::shared_ptr<stage> {
+      return std::make_shared<records_stage>(std::move(tells), std::move(link),
+                                             is_full);
+    });
 }
 
 } // namespace bench

@@ -34,7 +34,7 @@ inbox::expected<std::vector<std::int64_t>> one_row(pg_hand& hand, tally& rows) {
     })
     .and_then(
       [&](auto&&) { return on.run_prepared("commit", no_values, with); })
-    .map([&](auto&&) { return ids; });
+    .transform([&](auto&&) { return ids; });
 }
 
 /// What is written with each row.
@@ -62,11 +62,11 @@ inbox::expected<pg_result> turn(pg_hand& hand, const pg_values& with,
   pg_result claimed;
   for (const auto& s : steps)
     if (went && s.is_sent)
-      went = hand.on.next().map([&](pg_result came) {
+      went = hand.on.next().transform([&](pg_result came) {
         if (&s.what == &hand.claim)
           claimed = std::move(came);
       });
-  return went.and_then([&] { return hand.on.synced(); }).map([&] {
+  return went.and_then([&] { return hand.on.synced(); }).transform([&] {
     return std::move(claimed);
   });
 }
@@ -90,7 +90,7 @@ inbox::expected<void> piped(pg_hand& hand, tally& rows,
     const pg_values with{inbox::host_now(), {}, held};
     const auto claimed = turn(hand, with, how == notes::as_handler);
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     held = handle(*claimed, rows);
     if (!held.empty() && how != notes::none)
       if (auto done = add_note(hand, {{}, {}, held}); !done)
@@ -107,7 +107,7 @@ inbox::expected<void> row_lock(const pg_loop& loop, stopwatch& watch,
     for (;;) {
       const auto ids = one_row(hand, rows);
       if (!ids)
-        return tl::make_unexpected(ids.error());
+        return std::unexpected(ids.error());
       if (ids->empty())
         return {};
     }
@@ -120,7 +120,7 @@ inbox::expected<void> ctek(const pg_loop& loop, stopwatch& watch, tally& rows) {
       const pg_values with{inbox::host_now(), {}, {}};
       const auto deleted = hand.on.run_prepared("claim", hand.claim, with);
       if (!deleted)
-        return tl::make_unexpected(deleted.error());
+        return std::unexpected(deleted.error());
       if (handle(*deleted, rows).empty())
         return {};
     }

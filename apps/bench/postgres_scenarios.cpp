@@ -102,7 +102,7 @@ inbox::expected<scenario> drain(const shape& in, const std::string& url,
                                 const serving& how) {
   auto set = statements(inbox::postgres::dialect{}, how);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const auto is_lease = how.form == inbox::form::lease;
   const pg_loop loop{url, *set, raw_connections(how), how.prefetch};
   auto subjects = loops(how, loop);
@@ -135,13 +135,13 @@ inbox::expected<std::vector<scenario>> held(const shape& in,
                                             const std::string& url) {
   auto on = hold_snapshot(in.on, url);
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   std::vector<scenario> all;
   for (const auto& how : {serving{inbox::form::lease, 4, 100},
                           serving{inbox::form::row_lock, 4, 1}}) {
     auto made = drain({*on, in.fillfactor}, url, how);
     if (!made)
-      return tl::make_unexpected(made.error());
+      return std::unexpected(made.error());
     made->name += ".held";
     all.push_back(std::move(*made));
   }
@@ -155,7 +155,7 @@ inbox::expected<scenario> shared_commits(const shape& in,
     .form = inbox::form::row_lock, .workers = 4, .commit_every = 100};
   auto set = statements(inbox::postgres::dialect{}, how);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   pg_loop loop{url, *set, 2, how.commit_every};
   loop.claim = lock_rows(loop.rows);
   loop.ack = delete_locked();
@@ -177,7 +177,7 @@ inbox::expected<std::vector<shape>> shapes(const std::string& url) {
   for (const std::uint32_t fillfactor : {50, 100}) {
     auto on = postgres_stage::open(url, fillfactor);
     if (!on)
-      return tl::make_unexpected(on.error());
+      return std::unexpected(on.error());
     all.push_back({*on, fillfactor});
   }
   return all;
@@ -189,13 +189,13 @@ inbox::expected<std::vector<scenario>>
 postgres_scenarios(const options& given) {
   const auto tables = shapes(given.url);
   if (!tables)
-    return tl::make_unexpected(tables.error());
+    return std::unexpected(tables.error());
   std::vector<scenario> all;
   for (const auto& in : *tables)
     for (const auto& how : cases()) {
       auto made = drain(in, given.url, how);
       if (!made)
-        return tl::make_unexpected(made.error());
+        return std::unexpected(made.error());
       all.push_back(std::move(*made));
     }
   all.push_back(postgres_standard_scenario(tables->front().on, given.url));
@@ -208,41 +208,41 @@ postgres_scenarios(const options& given) {
   all.push_back(postgres_fan_in_scenario(tables->front().on, given.url));
   auto under_snapshot = held(tables->front(), given.url);
   if (!under_snapshot)
-    return tl::make_unexpected(under_snapshot.error());
+    return std::unexpected(under_snapshot.error());
   std::ranges::move(*under_snapshot, std::back_inserter(all));
   auto shared = shared_commits(tables->front(), given.url);
   if (!shared)
-    return tl::make_unexpected(shared.error());
+    return std::unexpected(shared.error());
   all.push_back(std::move(*shared));
   auto writes = postgres_transactions_scenario(tables->front().on, given.url);
   if (!writes)
-    return tl::make_unexpected(writes.error());
+    return std::unexpected(writes.error());
   all.push_back(std::move(*writes));
   std::ranges::move(postgres_enqueue_scenarios(tables->back().on, given.url),
                     std::back_inserter(all));
   auto waits = postgres_latency_scenarios(tables->back().on, given.url);
   if (!waits)
-    return tl::make_unexpected(waits.error());
+    return std::unexpected(waits.error());
   std::ranges::move(*waits, std::back_inserter(all));
   all.push_back(postgres_held_latency_scenario(tables->front().on, given.url));
   auto steady = postgres_steady_scenario(tables->front().on, given.url);
   if (!steady)
-    return tl::make_unexpected(steady.error());
+    return std::unexpected(steady.error());
   all.push_back(std::move(*steady));
 #ifdef BENCH_MONITOR
   all.push_back(postgres_metrics_scenario(tables->front().on, given.url));
 #endif
   auto queues = postgres_queues_scenarios(given.url);
   if (!queues)
-    return tl::make_unexpected(queues.error());
+    return std::unexpected(queues.error());
   std::ranges::move(*queues, std::back_inserter(all));
   auto fifo = postgres_fifo_scenario(given.url);
   if (!fifo)
-    return tl::make_unexpected(fifo.error());
+    return std::unexpected(fifo.error());
   all.push_back(std::move(*fifo));
   auto records = postgres_outbox_scenarios(tables->back().on, given.url);
   if (!records)
-    return tl::make_unexpected(records.error());
+    return std::unexpected(records.error());
   std::ranges::move(*records, std::back_inserter(all));
   std::ranges::move(relay_scenarios(tables->back().on, given),
                     std::back_inserter(all));
@@ -251,7 +251,7 @@ postgres_scenarios(const options& given) {
   auto claims = postgres_backlog_scenarios(tables->back().on, given.url,
                                            backlog_beside(given));
   if (!claims)
-    return tl::make_unexpected(claims.error());
+    return std::unexpected(claims.error());
   std::ranges::move(*claims, std::back_inserter(all));
 #ifdef BENCH_NODES
   add_actor_scenarios(all, "postgres", tables->back().on,

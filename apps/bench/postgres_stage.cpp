@@ -58,9 +58,9 @@ postgres_stage::open(std::string url, std::uint32_t fillfactor,
                      std::vector<std::string> groups) {
   auto link = pg_link::open(url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   if (auto quiet = link->run("SET client_min_messages = warning"); !quiet)
-    return tl::make_unexpected(quiet.error());
+    return std::unexpected(quiet.error());
   std::shared_ptr<postgres_stage> stage{
     new postgres_stage{std::move(*link), fillfactor, std::move(groups)}};
   stage->find_server();
@@ -68,7 +68,7 @@ postgres_stage::open(std::string url, std::uint32_t fillfactor,
 }
 
 inbox::expected<std::string> postgres_stage::ask(const std::string& query) {
-  return on_.run(query).map(
+  return on_.run(query).transform(
     [](const pg_result& r) { return std::string{PQgetvalue(r.get(), 0, 0)}; });
 }
 
@@ -91,18 +91,17 @@ inbox::expected<void> postgres_stage::fill(std::size_t rows) {
     "VACUUM (ANALYZE) " + name};
   for (const auto& text : texts)
     if (auto ran = on_.run(text); !ran)
-      return tl::make_unexpected(ran.error());
+      return std::unexpected(ran.error());
   return {};
 }
 
 inbox::expected<void> postgres_stage::clear() {
-  return on_.run("DROP TABLE IF EXISTS " + name).map([](const auto&) {});
+  return on_.run("DROP TABLE IF EXISTS " + name).transform([](const auto&) {});
 }
 
 inbox::expected<std::size_t> postgres_stage::left() {
-  return ask("SELECT count(*) FROM " + name).map([](const std::string& n) {
-    return std::stoul(n);
-  });
+  return ask("SELECT count(*) FROM " + name)
+    .transform([](const std::string& n) { return std::stoul(n); });
 }
 
 std::optional<inbox::duration> postgres_stage::server_cpu() {
@@ -116,7 +115,7 @@ inbox::expected<facts> postgres_stage::about() {
   for (const auto* setting : told) {
     auto now = ask(std::string{"SHOW "} + setting);
     if (!now)
-      return tl::make_unexpected(now.error());
+      return std::unexpected(now.error());
     all.emplace_back(setting, *now);
   }
   all.emplace_back("autovacuum of the table", "off");

@@ -40,20 +40,20 @@ public:
       .and_then([this](const auto&) {
         return run(fmt::format("VACUUM (ANALYZE) {}", standard_bench_table));
       })
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 
   inbox::expected<void> clear() override {
     return run("SET client_min_messages = warning; DROP SCHEMA IF EXISTS "
                "inbox_bench_standard CASCADE")
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 
   /// Finished jobs stay in the table, and do not count.
   inbox::expected<std::size_t> left() override {
     return run(fmt::format("SELECT count(*) FROM {} WHERE status <> 'done'",
                            standard_bench_table))
-      .map([](const pg_result& counted) {
+      .transform([](const pg_result& counted) {
         return std::stoul(PQgetvalue(counted.get(), 0, 0));
       });
   }
@@ -69,7 +69,7 @@ private:
   inbox::expected<pg_result> run(const std::string& text) const {
     auto link = pg_link::open(url_);
     if (!link)
-      return tl::make_unexpected(link.error());
+      return std::unexpected(link.error());
     return link->run(text);
   }
 
@@ -122,7 +122,7 @@ inbox::expected<void> drain_standard(pg_link& link, tally& rows) {
     const auto claimed = link.run_prepared(
       "next", std::array{held.c_str(), due.c_str(), mark.c_str()});
     if (!claimed)
-      return tl::make_unexpected(claimed.error());
+      return std::unexpected(claimed.error());
     const auto ids = handle(*claimed, rows);
     held = fmt::format("{{{}}}", fmt::join(ids, ","));
     if (!ids.empty()) {
@@ -142,7 +142,7 @@ inbox::expected<pg_link> open_standard_loop(const std::string& url,
       .and_then([&](const pg_result&) {
         return link.prepare("next", settle_and_claim_text(deletes));
       })
-      .map([&link] { return std::move(link); });
+      .transform([&link] { return std::move(link); });
   });
 }
 
@@ -155,7 +155,7 @@ subject standard_loop(const std::string& url, bool deletes) {
             auto first = open_standard_loop(url, deletes);
             auto second = open_standard_loop(url, deletes);
             if (!first || !second)
-              return tl::make_unexpected((first ? second : first).error());
+              return std::unexpected((first ? second : first).error());
             watch.start();
             auto other = std::async(std::launch::async, [&] {
               return drain_standard(*second, rows);
@@ -172,8 +172,8 @@ constexpr auto parents_table = "inbox_bench_standard.parents";
 inbox::expected<void> run_sql(const std::string& url, const std::string& text) {
   auto link = pg_link::open(url);
   if (!link)
-    return tl::make_unexpected(link.error());
-  return link->run(text).map([](const auto&) {});
+    return std::unexpected(link.error());
+  return link->run(text).transform([](const auto&) {});
 }
 
 /// Replaces the stage's jobs with as many children. Their parent has a table of
@@ -202,7 +202,7 @@ inbox::expected<void> check_parent_is_due(inbox::admin& admin) {
                           return admin.has_work(queue);
                         });
   if (!is_due || *is_due)
-    return is_due.map([](bool) {});
+    return is_due.transform([](bool) {});
   return inbox::refuse(inbox::errc::statement, "the parent was not woken");
 }
 

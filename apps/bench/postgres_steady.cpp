@@ -40,7 +40,7 @@ public:
   start(const std::string& url) {
     auto on = pg_link::open(url);
     if (!on)
-      return tl::make_unexpected(on.error());
+      return std::unexpected(on.error());
     return on
       ->run(
         "SET client_min_messages = warning; DROP TABLE IF EXISTS "
@@ -51,7 +51,7 @@ public:
         return on->prepare("ask", "UPDATE inbox_beside SET n = n + 1 WHERE "
                                   "id = $1::text::int RETURNING n");
       })
-      .map([&] {
+      .transform([&] {
         return std::unique_ptr<bystander>{new bystander{std::move(*on)}};
       });
   }
@@ -111,7 +111,7 @@ public:
     const auto size = by.run("SELECT pg_total_relation_size('"
                              + std::string{table_name} + "') / 1048576.0");
     if (!size)
-      return tl::make_unexpected(size.error());
+      return std::unexpected(size.error());
     const auto now = steady_clock::now();
     const auto handled = rows_.handled();
     const std::chrono::duration<double> passed = now - since_;
@@ -149,15 +149,15 @@ inbox::expected<void> feed(const std::string& url, const std::string& who,
   auto holds = pg_link::open(url);
   auto beside = bystander::start(url);
   if (!adds || !holds || !beside)
-    return tl::make_unexpected(!adds    ? adds.error()
-                               : !holds ? holds.error()
-                                        : beside.error());
+    return std::unexpected(!adds    ? adds.error()
+                           : !holds ? holds.error()
+                                    : beside.error());
   // As `inboxctl ddl` prints it.
   auto done = adds
                 ->run("ALTER TABLE " + std::string{table_name}
                       + " SET (autovacuum_enabled = on, "
                         "autovacuum_vacuum_scale_factor = 0.01)")
-                .map([](const pg_result&) {});
+                .transform([](const pg_result&) {});
   const auto third = rows.rows() / 3;
   const auto minute = std::clamp<std::size_t>(third, 1, a_minute);
   minutes told{who, rows};
@@ -171,14 +171,15 @@ inbox::expected<void> feed(const std::string& url, const std::string& who,
                               rows.rows() - sent);
     for (std::size_t i = 0; i < now; ++i)
       at.send(sent + i + 1);
-    done = adds->run(insert_and_announce(now)).map([](const pg_result&) {});
+    done = adds->run(insert_and_announce(now)).transform([](const pg_result&) {
+    });
     const auto passes = [&](std::size_t mark) {
       return sent < mark && sent + now >= mark;
     };
     if (done && passes(third))
       done = begin_snapshot(*holds);
     if (done && passes(2 * third))
-      done = holds->run("ROLLBACK").map([](const pg_result&) {});
+      done = holds->run("ROLLBACK").transform([](const pg_result&) {});
     if (done && sent / minute != (sent + now) / minute)
       done = told.tell(*adds, **beside, sent + now);
     sent += now;
@@ -241,7 +242,7 @@ inbox::expected<scenario> postgres_steady_scenario(std::shared_ptr<stage> on,
                                                    const std::string& url) {
   auto set = statements(inbox::postgres::dialect{}, steady_serving);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const pg_loop loop{url, *set, 1, steady_serving.prefetch};
   return scenario{"postgres.steady",
                   fed(std::move(on)),

@@ -36,10 +36,10 @@ postgres_transactions_scenario(const std::shared_ptr<stage>& on,
                                const std::string& url) {
   auto by = pg_link::open(url);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   auto set = statements(inbox::postgres::dialect{}, transactions_serving);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const auto link = std::make_shared<pg_link>(std::move(*by));
   const subject library{
     "inbox", transactions_serving.workers + 1,
@@ -58,11 +58,11 @@ postgres_transactions_scenario(const std::shared_ptr<stage>& on,
     return link
       ->run("SET client_min_messages = warning; DROP TABLE IF EXISTS "
             "inbox_bench_notes; CREATE TABLE inbox_bench_notes (id bigint)")
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   };
   const auto drop_notes = [link] {
     return link->run("DROP TABLE IF EXISTS inbox_bench_notes")
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   };
   const auto with_notes = std::make_shared<furnished_stage>(on, create_notes,
                                                             drop_notes);

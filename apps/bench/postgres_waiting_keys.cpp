@@ -37,7 +37,7 @@ inbox::expected<double> statements_after(pg_link& link, int seconds) {
     .run(fmt::format("SELECT pg_sleep({}); SELECT sum(calls) FROM "
                      "pg_stat_statements",
                      seconds))
-    .map([](const pg_result& sum) {
+    .transform([](const pg_result& sum) {
       return std::strtod(PQgetvalue(sum.get(), 0, 0), nullptr);
     });
 }
@@ -55,7 +55,7 @@ inbox::expected<void> print_statement_rates(pg_link& link, std::size_t keys) {
                                from + interval);
     before = std::move(after);
   }
-  return before.map([](double) {});
+  return before.transform([](double) {});
 }
 
 /// Counts keys instead of jobs, so a key that stops waiting shows as a repeat.
@@ -95,7 +95,7 @@ inbox::expected<void> measure_waiting_keys(const std::string& url,
         return serve_until_keys_wait(url, link, watch, keys);
       })
       .and_then([&link] { return link.run("TRUNCATE jobs"); })
-      .map([](const pg_result&) {});
+      .transform([](const pg_result&) {});
   });
 }
 

@@ -9,7 +9,7 @@ namespace {
 inbox::expected<pg_hand> hire(const pg_loop& loop) {
   auto link = pg_link::open(loop.url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   const auto& claim = loop.statements->claim(loop.rows);
   pg_hand hand{
     std::move(*link), loop.claim.value_or(claim.text), claim.beginning(true),
@@ -19,7 +19,7 @@ inbox::expected<pg_hand> hire(const pg_loop& loop) {
     .and_then([&] { return hand.on.prepare("ack", hand.ack.text); })
     .and_then([&] { return hand.on.prepare("begin", "BEGIN"); })
     .and_then([&] { return hand.on.prepare("commit", "COMMIT"); })
-    .map([&] { return std::move(hand); });
+    .transform([&] { return std::move(hand); });
 }
 
 } // namespace
@@ -42,7 +42,7 @@ run_workers(const pg_loop& loop, stopwatch& watch,
   for (std::uint32_t i = 0; i < loop.connections; ++i) {
     auto hand = hire(loop);
     if (!hand)
-      return tl::make_unexpected(hand.error());
+      return std::unexpected(hand.error());
     hands.push_back(std::move(*hand));
   }
   std::vector<inbox::expected<void>> results(hands.size());

@@ -28,10 +28,10 @@ inbox::expected<void> run_all(const std::string& url,
                               std::initializer_list<std::string> statements) {
   auto link = pg_link::open(url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   for (const auto& text : statements)
     if (const auto done = link->run(text); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   return {};
 }
 
@@ -116,7 +116,7 @@ inbox::expected<void> send_numbers(const std::string& url,
             inbox::by_key{std::to_string(sent % load.actors)}, "events",
             sent + 1, {.start = ""});
           !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     if (load.sends_meanwhile && sent % 20'000 == 0) {
       const auto now = std::chrono::steady_clock::now();
       std::cerr << fmt::format(
@@ -175,7 +175,7 @@ inbox::expected<void> read_mail(const std::string& url, const mail_load& load,
     .and_then([&]() -> inbox::expected<void> {
       if (!rows.wait_for_all(std::chrono::minutes{10}))
         return inbox::refuse(inbox::errc::timed_out, "messages were not read");
-      return service.stop().map([&watch] { watch.stop(); });
+      return service.stop().transform([&watch] { watch.stop(); });
     })
     .and_then([&] { return run_all(url, {clear}); });
 }

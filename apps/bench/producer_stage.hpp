@@ -27,10 +27,10 @@ public:
       .and_then([this] {
         return database_ == "sqlite"
                  ? server_->fill(0)
-                 : run("CREATE SCHEMA inbox_bench_caf").map([](auto) {});
+                 : run("CREATE SCHEMA inbox_bench_caf").transform([](auto) {});
       })
       .and_then([this] { return inbox::migrate(pool_, table()); })
-      .map([](const auto&...) {});
+      .transform([](const auto&...) {});
   }
 
   inbox::expected<void> clear() override {
@@ -38,7 +38,7 @@ public:
       return server_->clear();
     const std::string drop = "DROP SCHEMA IF EXISTS inbox_bench_caf";
     return run(database_ == "postgres" ? drop + " CASCADE" : drop)
-      .map([](auto) {});
+      .transform([](auto) {});
   }
 
   inbox::expected<std::size_t> left() override {
@@ -57,7 +57,8 @@ private:
       const auto connection = database->connect();
       return connection->open()
         .and_then([&](const auto&) { return connection->execute(text, {}); })
-        .map([](const inbox::execution& done) { return done.rows->size(); });
+        .transform(
+          [](const inbox::execution& done) { return done.rows->size(); });
     });
   }
 

@@ -15,7 +15,7 @@ constexpr int records_per_read = 100;
 inbox::expected<relay_loop> relay_loop::open(const relay_route& route) {
   auto link = pg_link::open(route.database_url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   return link
     ->prepare("read", fmt::format("SELECT id, payload, partition_key, headers "
                                   "FROM {} WHERE id > $1 ORDER BY id LIMIT {}",
@@ -25,7 +25,7 @@ inbox::expected<relay_loop> relay_loop::open(const relay_route& route) {
         "mark", fmt::format("DELETE FROM {} WHERE id = ANY($1)", outbox_name));
     })
     .and_then([&] { return route.open(route.broker_url); })
-    .map([&](std::unique_ptr<broker_client> broker) {
+    .transform([&](std::unique_ptr<broker_client> broker) {
       return relay_loop{std::move(*link), std::move(broker)};
     });
 }
@@ -35,7 +35,7 @@ inbox::expected<void> relay_loop::drain(const on_confirmed& confirmed) {
     const auto records = database_.run_prepared("read",
                                                 std::array{last_id_.c_str()});
     if (!records)
-      return tl::make_unexpected(records.error());
+      return std::unexpected(records.error());
     const int count = PQntuples(records->get());
     if (count == 0)
       return {};
@@ -64,7 +64,7 @@ inbox::expected<void> relay_loop::relay(const pg_result& records,
   for (int i = 0; i < count; ++i)
     confirmed(integer_at(records, i, 0));
   return database_.run_prepared("mark", std::array{ids.append("}").c_str()})
-    .map([](const pg_result&) {});
+    .transform([](const pg_result&) {});
 }
 
 } // namespace bench

@@ -51,7 +51,7 @@ make_relay(const relay_route& route, const inbox::relay_settings& settings,
   inbox::outbox box{database, {.relaying = settings}};
   box.track(std::string{group_name}, inbox::standard_outbox(outbox_name))
     .relay_to(inbox::make_sink(route.broker_url)
-                .map([&](inbox::shared_sink real) -> inbox::shared_sink {
+                .transform([&](inbox::shared_sink real) -> inbox::shared_sink {
                   return std::make_shared<reporting_sink>(std::move(real),
                                                           confirmed);
                 }));
@@ -102,7 +102,7 @@ inbox::expected<void> commit_records(const relay_route& route, arrivals& times,
                                      tally& rows) {
   auto link = pg_link::open(route.database_url);
   if (!link)
-    return tl::make_unexpected(link.error());
+    return std::unexpected(link.error());
   const auto insert = fmt::format(
     "INSERT INTO {0} (name, payload) VALUES ('{1}', repeat('x', {2})); "
     "SELECT pg_notify('{0}', '{1}')",
@@ -111,7 +111,7 @@ inbox::expected<void> commit_records(const relay_route& route, arrivals& times,
     std::this_thread::sleep_for(10ms);
     times.send(id);
     if (auto added = link->run(insert); !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
     if (!times.wait(10s))
       return inbox::refuse(inbox::errc::timed_out, "a record was not sent");
     rows.note(times.took(id));
@@ -145,10 +145,10 @@ inbox::expected<void> latency_by_loop(const relay_route& route, tally& rows) {
   auto loop = relay_loop::open(route);
   auto listener = pg_link::open(route.database_url);
   if (!loop || !listener)
-    return tl::make_unexpected(loop ? listener.error() : loop.error());
+    return std::unexpected(loop ? listener.error() : loop.error());
   if (auto listens = listener->run(fmt::format("LISTEN {}", outbox_name));
       !listens)
-    return tl::make_unexpected(listens.error());
+    return std::unexpected(listens.error());
   auto relayed = std::async(std::launch::async, [&] {
     inbox::expected<void> done;
     while (done && rows.handled() < rows.rows())

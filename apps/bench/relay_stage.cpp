@@ -35,7 +35,7 @@ public:
 
   inbox::expected<std::size_t> left() override {
     return run(fmt::format("SELECT count(*) FROM {}", outbox_name))
-      .map([](const pg_result& counted) {
+      .transform([](const pg_result& counted) {
         return std::stoul(PQgetvalue(counted.get(), 0, 0));
       });
   }
@@ -59,7 +59,7 @@ private:
       .and_then([this](const auto&) {
         return run(fmt::format("VACUUM (ANALYZE) {}", outbox_name));
       })
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 
   [[nodiscard]] inbox::expected<pg_result> run(const std::string& text) const {

@@ -55,7 +55,7 @@ inbox::expected<void> add_by_loop(const std::string& file, std::size_t step,
                                   tally& rows) {
   auto on = sqlite_file::open(file);
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   row_loop many{*on, step};
   row_loop one{*on, 1};
   auto begin = on->prepare("BEGIN IMMEDIATE");
@@ -87,17 +87,18 @@ inbox::expected<void> add_by_caller(const std::string& file,
                                     tally& rows) {
   auto queue = jobs({});
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   SQLite::Database on{file, SQLite::OPEN_READWRITE};
   const auto all = new_rows(at_once);
   const auto add = [&](std::size_t count) {
     SQLite::Transaction tx{on};
-    auto added = count == 1
-                   ? inbox::sqlite::enqueue(on, *queue, all[0])
-                       .map([](const inbox::value& id) { return to_ids({id}); })
-                   : inbox::sqlite::enqueue_many(on, *queue,
-                                                 std::span{all}.first(count))
-                       .map(to_ids);
+    auto added = count == 1 ? inbox::sqlite::enqueue(on, *queue, all[0])
+                                .transform([](const inbox::value& id) {
+                                  return to_ids({id});
+                                })
+                            : inbox::sqlite::enqueue_many(
+                                on, *queue, std::span{all}.first(count))
+                                .transform(to_ids);
     tx.commit();
     return added;
   };

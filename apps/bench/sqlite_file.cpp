@@ -16,7 +16,7 @@ inbox::expected<sqlite_file> sqlite_file::open(const std::string& path) {
   return file;
 }
 
-tl::unexpected<inbox::failure> sqlite_file::failed() const {
+std::unexpected<inbox::failure> sqlite_file::failed() const {
   return inbox::refuse(inbox::errc::statement, sqlite3_errmsg(db_.get()));
 }
 

@@ -51,7 +51,7 @@ public:
   /// The first column of the first row.
   inbox::expected<std::string> ask(const std::string& query);
   int changes() const { return sqlite3_changes(db_.get()); }
-  tl::unexpected<inbox::failure> failed() const;
+  std::unexpected<inbox::failure> failed() const;
 
 private:
   explicit sqlite_file(sqlite3* db) : db_{db} {}

@@ -62,7 +62,7 @@ inbox::expected<hand> hire(const sqlite_loop& loop) {
   const auto& set = *loop.statements;
   auto on = sqlite_file::open(loop.file);
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   const auto& claim_text = set.claim(loop.rows).text;
   const auto& acquire_text = set.at(acquire).front();
   const auto& ack_text = set.at(ack).front();
@@ -145,7 +145,7 @@ inbox::expected<void> repeat(turn each, const sqlite_loop& loop,
                              stopwatch& watch, tally& rows) {
   auto by = hire(loop);
   if (!by)
-    return tl::make_unexpected(by.error());
+    return std::unexpected(by.error());
   instants at{*loop.statements};
   ids held;
   watch.start();

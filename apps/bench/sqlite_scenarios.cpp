@@ -33,10 +33,10 @@ inbox::expected<scenario> drain(const options& given, synchronous sync,
                                 const serving& how) {
   auto on = sqlite_stage::open(given.dir, sync);
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   auto set = statements(inbox::sqlite::dialect{}, how);
   if (!set)
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
   const auto rows = std::max(how.prefetch, how.batch);
   const sqlite_loop loop{(*on)->file(), *set, rows};
   const auto raw = [&](std::string name, auto run) {
@@ -62,19 +62,19 @@ inbox::expected<std::vector<scenario>> sqlite_scenarios(const options& given) {
     for (const std::uint32_t workers : {1, 4}) {
       auto made = drain(given, sync, {inbox::form::lease, workers, claimed});
       if (!made)
-        return tl::make_unexpected(made.error());
+        return std::unexpected(made.error());
       all.push_back(std::move(*made));
     }
   auto keyed = drain(
     given, synchronous::normal,
     {.form = inbox::form::advisory, .workers = 4, .batch = claimed});
   if (!keyed)
-    return tl::make_unexpected(keyed.error());
+    return std::unexpected(keyed.error());
   all.push_back(std::move(*keyed));
   // A file of their own, as durable as a producer's own is by default.
   auto on = sqlite_stage::open(given.dir, synchronous::full);
   if (!on)
-    return tl::make_unexpected(on.error());
+    return std::unexpected(on.error());
   std::ranges::move(sqlite_enqueue_scenarios(*on, (*on)->file()),
                     std::back_inserter(all));
 #ifdef BENCH_NODES

@@ -75,7 +75,7 @@ inbox::expected<std::size_t> sqlite_stage::left() {
   return sqlite_file::open(file())
     .and_then(
       [&](sqlite_file on) { return on.ask("SELECT count(*) FROM " + name); })
-    .map([](const std::string& n) { return std::stoul(n); });
+    .transform([](const std::string& n) { return std::stoul(n); });
 }
 
 inbox::expected<facts> sqlite_stage::about() {

@@ -42,7 +42,7 @@ int main(int, char** argv) {
   inbox::configure(config); // call this before creating the system
   caf::actor_system host{config};
   inbox::service service{inbox::sqlite::pool(argv[1])};
-  auto mails = inbox::to_table<mail_job>().map([](inbox::table t) {
+  auto mails = inbox::to_table<mail_job>().transform([](inbox::table t) {
     return inbox::subscription{"mails", std::move(t), {.workers = 4}};
   });
   service.serve(std::move(*mails), host.spawn(postman));
@@ -53,6 +53,9 @@ int main(int, char** argv) {
   // The host would do its own work here. This demo waits for one job.
   while (service.snapshot().queues[0].acked == 0)
     service.wait(20ms);
-  service.stop();
+  if (auto stopped = service.stop(); !stopped) {
+    std::cerr << stopped.error() << '\n';
+    return 1;
+  }
   // [host]
 }

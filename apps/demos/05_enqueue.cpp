@@ -35,7 +35,7 @@ expected<void> sell(SQLite::Database& shop, inbox::service& service,
   }
   const auto ids = mails.enqueue_many(shop, receipts); // all or none
   if (!ids)
-    return tl::make_unexpected(ids.error()); // rolls back the orders
+    return std::unexpected(ids.error()); // rolls back the orders
   sale.commit();
   service.wake("mails"); // optional: saves a few milliseconds
   return {};
@@ -54,7 +54,7 @@ expected<void> run(const char* path) {
       !sold)
     return sold;
   if (auto id = mails.enqueue(service, {.to = "eve@example.org"}); !id)
-    return tl::make_unexpected(id.error());
+    return std::unexpected(id.error());
   // A real service would do other work here. This demo waits for three jobs.
   while (service.snapshot().queues[0].acked < 3)
     service.wait(20ms);

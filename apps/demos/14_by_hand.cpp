@@ -42,7 +42,7 @@ void tell(std::string_view what) {
 int main(int, char** argv) {
   const auto file = inbox::sqlite::pool(argv[1]);
   inbox::service mails{file};
-  mails.serve(mail_jobs().map([](inbox::table t) {
+  mails.serve(mail_jobs().transform([](inbox::table t) {
     return inbox::subscription{"mails", std::move(t), {.workers = 4}};
   }),
               inbox::adapt(tell));

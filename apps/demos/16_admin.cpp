@@ -30,7 +30,7 @@ inbox::expected<void> print_dead(inbox::admin& admin,
   do {
     const auto page = admin.list(queue, which);
     if (!page)
-      return tl::unexpected{page.error()};
+      return std::unexpected{page.error()};
     for (const auto& job : page->jobs)
       std::cout << "dead letter " << inbox::id_text(job.id) << '\n';
     which.after = page->next;

@@ -32,7 +32,7 @@ void print_log(const inbox::log_entry& e) {
 inbox::expected<void> serve(const std::string& url, std::uint16_t port) {
   auto nodes = inbox::node_port::open({.port = port, .log = print_log});
   if (!nodes)
-    return tl::make_unexpected(nodes.error());
+    return std::unexpected(nodes.error());
   const auto pool = inbox::postgres::pool(url);
   inbox::or_exit(inbox::migrate(pool));
   inbox::service service{pool, {.log = print_log}};

@@ -114,7 +114,7 @@ target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
   PUBLIC inbox::actors inbox::any inbox::transports fmt::fmt
-  PRIVATE inbox::checked_errors inbox::warnings)
+  PRIVATE inbox::warnings)
 if(TARGET inbox::http)
   target_link_libraries(inboxctl_parts PRIVATE inbox::http)
   target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_HTTP)

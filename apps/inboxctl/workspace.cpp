@@ -82,7 +82,7 @@ expected<void> declare_standard_queues(inbox::configuration& config,
 }
 
 expected<void> add_standard_queue(workspace& work, const std::string& name) {
-  return work.config.declare(name).map([&] {
+  return work.config.declare(name).transform([&] {
     if (!has(work.queues, name))
       work.queues.push_back(*work.config.find(name));
   });
@@ -92,13 +92,15 @@ expected<void> add_standard_queue(workspace& work, const std::string& name) {
 expected<void> read_stored_queues(workspace& work,
                                   const inbox::log_sink& warn) {
   const auto table = work.config.standard->queue.description.name().qualified();
-  return admin_of(work).standard_queue_names(table).map([&](const auto& names) {
-    for (const auto& name : names)
-      if (const auto added = add_standard_queue(work, name); !added && warn)
-        warn({.level = inbox::log_level::warning,
-              .text = "some jobs cannot be served; change their queue with SQL",
-              .fields = {{"error", added.error().message()}}});
-  });
+  return admin_of(work).standard_queue_names(table).transform(
+    [&](const auto& names) {
+      for (const auto& name : names)
+        if (const auto added = add_standard_queue(work, name); !added && warn)
+          warn(
+            {.level = inbox::log_level::warning,
+             .text = "some jobs cannot be served; change their queue with SQL",
+             .fields = {{"error", added.error().message()}}});
+    });
 }
 
 /// What to do about an error on the standard table, unless it says so itself.
@@ -228,7 +230,7 @@ expected<workspace> open_workspace(const surroundings& with,
                                    sections of, unnamed_queues unnamed) {
   auto config = read_config(with);
   if (!config)
-    return tl::unexpected{std::move(config.error())};
+    return std::unexpected{std::move(config.error())};
   workspace work{
     std::move(*config), {}, {}, {}, {inbox::refuse(errc::closed, "")}};
   for (const auto& name : names)
@@ -236,16 +238,16 @@ expected<workspace> open_workspace(const surroundings& with,
         && !has(work.config.outboxes, name))
       work.undeclared_names.push_back(name);
   if (auto picked = pick(work, names, of); !picked)
-    return tl::unexpected{std::move(picked.error())};
+    return std::unexpected{std::move(picked.error())};
   auto pool = find_database(work.config, with);
   if (!pool)
-    return tl::unexpected{std::move(pool.error())};
+    return std::unexpected{std::move(pool.error())};
   work.pool = std::move(*pool);
   work.log = with.tell.sink();
   warn_of_empty_groups(work);
   if (!names.empty() || !work.config.standard || of == sections::outboxes)
     return work;
-  return add_unnamed_queues(work, unnamed).map([&] {
+  return add_unnamed_queues(work, unnamed).transform([&] {
     if (of == sections::both && unnamed != unnamed_queues::none)
       add_undeclared_outboxes(work);
     return std::move(work);
@@ -263,7 +265,7 @@ inbox::admin admin_of(const workspace& work) {
 
 expected<inbox::admin> open_admin(const workspace& work) {
   auto admin = admin_of(work);
-  return admin.connect().map([&] {
+  return admin.connect().transform([&] {
     warn_of_unknown_queues(work, admin);
     return std::move(admin);
   });

@@ -8,13 +8,6 @@ target_compile_options(inbox_warnings INTERFACE
   "$<$<BOOL:${INBOX_WARNINGS}>:-Wall;-Wextra;-Wpedantic>"
   $<$<BOOL:${INBOX_WERROR}>:-Werror>)
 
-# Makes a dropped inbox::expected an error in the library's own sources.
-add_library(inbox_checked_errors INTERFACE)
-add_library(inbox::checked_errors ALIAS inbox_checked_errors)
-if(INBOX_WERROR)
-  target_compile_definitions(inbox_checked_errors INTERFACE INBOX_CHECKED_ERRORS)
-endif()
-
 # Optimized builds of GCC warn falsely inside std::function and std::string.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(inbox_warnings INTERFACE
@@ -75,13 +68,12 @@ function(inbox_library name)
   set(target inbox_${name})
   add_library(${target} STATIC ${ARG_SOURCES})
   add_library(inbox::${name} ALIAS ${target})
-  target_compile_features(${target} PUBLIC cxx_std_20)
+  target_compile_features(${target} PUBLIC cxx_std_23)
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} POSITION_INDEPENDENT_CODE ON)
   target_sources(${target} PUBLIC FILE_SET HEADERS
     BASE_DIRS "${CMAKE_CURRENT_SOURCE_DIR}" FILES ${ARG_HEADERS})
   target_link_libraries(${target} PUBLIC ${ARG_PUBLIC}
-    PRIVATE $<BUILD_INTERFACE:inbox::warnings> $<BUILD_INTERFACE:inbox::checked_errors>
-    ${ARG_PRIVATE})
+    PRIVATE $<BUILD_INTERFACE:inbox::warnings> ${ARG_PRIVATE})
   install(TARGETS ${target} EXPORT inbox-${name}
     FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
   install(EXPORT inbox-${name} NAMESPACE inbox::

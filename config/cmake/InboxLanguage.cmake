@@ -1,5 +1,3 @@
-# The sources are C++23. The installed headers also compile as C++20, so the
-# libraries ask no more than that of the programs that link them.
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

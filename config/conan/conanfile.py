@@ -36,7 +36,7 @@ LIBRARY_OPTIONS = {
 # What the components stand on, beside the libraries above.
 NEEDS = {
     "core": ["date::date-tz", "nlohmann_json::nlohmann_json",
-             "tl-expected::tl-expected", "tomlplusplus::tomlplusplus"],
+             "tomlplusplus::tomlplusplus"],
     "sql": ["core"],
     "memory": ["core"],
     "any": ["sql"],
@@ -90,7 +90,6 @@ class Inbox(ConanFile):
     def requirements(self):
         self.requires("date/[>=3 <4]", options={"tz_db": "system"})
         self.requires("nlohmann_json/[>=3.11 <4]", transitive_headers=True)
-        self.requires("tl-expected/[>=1 <2]", transitive_headers=True)
         self.requires("tomlplusplus/[>=3.3 <4]")
         for library in dict.fromkeys(one for name in self.chosen for one in OPTIONAL[name]):
             package = library.split("/")[0]

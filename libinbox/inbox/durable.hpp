@@ -187,7 +187,7 @@ public:
       .and_then([&](const subscription& queue) {
         return detail::list_states(detail::access_by(target, queue), options);
       })
-      .map([](const std::vector<detail::stored_state>& stored) {
+      .transform([](const std::vector<detail::stored_state>& stored) {
         std::vector<listed_actor<State>> page;
         page.reserve(stored.size());
         for (const auto& actor : stored)
@@ -256,7 +256,7 @@ private:
         .get<detail::actor_state<State>>()
         .value;
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::undecodable, "the actor's state cannot be read: "));
     }
   }

@@ -16,9 +16,9 @@ expected<new_row> to_job_row(const expected<subscription>& queue,
                              expected<std::string>&& payload,
                              const job_options& options) {
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   if (!payload)
-    return tl::make_unexpected(std::move(payload).error());
+    return std::unexpected(std::move(payload).error());
   if (const auto& key = options.request_key;
       key && (key->size() > 190 || key->find('\n') != std::string::npos))
     return refuse(errc::invalid_setting,
@@ -44,7 +44,7 @@ void number_request_keys(std::span<new_row> rows) {
 
 expected<row_id> only_id(expected<std::vector<row_id>>&& ids) {
   if (!ids)
-    return tl::make_unexpected(std::move(ids).error());
+    return std::unexpected(std::move(ids).error());
   return std::move(ids->front());
 }
 

@@ -123,7 +123,7 @@ public:
     for (const auto& job : jobs) {
       auto row = to_row(job, options);
       if (!row)
-        return tl::make_unexpected(std::move(row).error());
+        return std::unexpected(std::move(row).error());
       rows.push_back(std::move(*row));
     }
     detail::number_request_keys(rows);
@@ -161,12 +161,12 @@ public:
   /// Jobs of this queue as children, for `enqueue_after`. Adds nothing yet.
   expected<child_jobs> as_children(const std::vector<Job>& jobs,
                                    const job_options& options = {}) const {
-    auto children = queue_.map(
+    auto children = queue_.transform(
       [](const subscription& queue) { return child_jobs{.queue = queue}; });
     for (auto job = jobs.begin(); children && job != jobs.end(); ++job) {
       auto row = to_row(*job, options);
       if (!row)
-        return tl::make_unexpected(std::move(row).error());
+        return std::unexpected(std::move(row).error());
       children->jobs.push_back(std::move(*row));
     }
     return children;
@@ -180,7 +180,7 @@ public:
     std::vector<child_jobs> all;
     for (auto& some : children) {
       if (!some)
-        return tl::make_unexpected(std::move(some).error());
+        return std::unexpected(std::move(some).error());
       all.push_back(std::move(*some));
     }
     return to_row(job, options).and_then([&](new_row row) {
@@ -224,7 +224,7 @@ private:
         return nlohmann::json::parse(job.result.value_or("null"))
           .template get<Result>();
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::undecodable, "the job's result cannot be read: "));
     }
   }
@@ -242,7 +242,7 @@ private:
       else
         return nlohmann::json(job).dump();
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::wrong_type, "the job cannot be written as JSON: "));
     }
   }

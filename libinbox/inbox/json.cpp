@@ -54,7 +54,7 @@ expected<nlohmann::json> parse_payload(const delivery& d) {
       return nlohmann::json::from_msgpack(d.payload());
     return nlohmann::json::parse(d.payload());
   } catch (...) {
-    return tl::make_unexpected(exception_failure(
+    return std::unexpected(exception_failure(
       errc::undecodable,
       "the payload is not " + (type.empty() ? "JSON" : type) + ": "));
   }

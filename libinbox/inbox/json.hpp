@@ -45,11 +45,11 @@ struct input_of {
   static expected<T> read(const delivery& d) {
     auto json = detail::parse_payload(d);
     if (!json)
-      return tl::make_unexpected(std::move(json).error());
+      return std::unexpected(std::move(json).error());
     try {
       return json->template get<T>();
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::undecodable, "cannot decode the payload: "));
     }
   }
@@ -68,11 +68,11 @@ struct argument_of<headers_as<T>> {
   static expected<headers_as<T>> from(const context& about) {
     const auto& all = about.headers();
     if (!all)
-      return tl::make_unexpected(all.error());
+      return std::unexpected(all.error());
     try {
       return headers_as<T>{nlohmann::json(*all).template get<T>()};
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::undecodable, "cannot decode the headers: "));
     }
   }
@@ -91,7 +91,7 @@ struct output_of {
       return detail::write_message(inbox_message(std::type_identity<T>{}),
                                    nlohmann::json(value), as);
     } catch (...) {
-      return tl::make_unexpected(detail::exception_failure(
+      return std::unexpected(detail::exception_failure(
         errc::wrong_type, "cannot serialize the message: "));
     }
   }

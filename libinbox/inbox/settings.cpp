@@ -42,7 +42,7 @@ auto read_each(settings::section& root, std::string_view key, Read read) {
     if (made)
       all.push_back(std::move(*made));
     else
-      root.take(tl::make_unexpected(std::move(made).error()));
+      root.take(std::unexpected(std::move(made).error()));
   }
   root.take(in->finish());
   return all;
@@ -123,7 +123,7 @@ expected<void> configuration::declare(const std::string& queue) {
                   file
                     + ": has no section [standard_table]; add one, or "
                       "describe the queue's table in a section [queue.NAME]");
-  return standard_queue(queue).map([&](const subscription&) {
+  return standard_queue(queue).transform([&](const subscription&) {
     queues.emplace_back(*standard).queue.name = queue;
   });
 }
@@ -155,7 +155,7 @@ parse_configuration(std::string_view text, std::string file,
                     const environment_lookup& variables) {
   const auto tree = settings::parse_tree(text, file, variables);
   if (!tree)
-    return tl::make_unexpected(tree.error());
+    return std::unexpected(tree.error());
   configuration made{std::move(file), {}, {}, {}, {}, {}};
   settings::section root{made.file, {}, *tree};
   made.database = read_database(root);
@@ -170,11 +170,11 @@ parse_configuration(std::string_view text, std::string file,
   });
   // One by one, because each is compared with those before it.
   read_each(root, "ingest", [&made](settings::section& in) {
-    return settings::read_ingest(in, made).map(
+    return settings::read_ingest(in, made).transform(
       [&made](auto one) { return made.ingests.emplace_back(std::move(one)); });
   });
   if (auto read = root.finish(); !read)
-    return tl::make_unexpected(std::move(read).error());
+    return std::unexpected(std::move(read).error());
   return made;
 }
 
@@ -186,7 +186,7 @@ expected<subscription> list_columns(const queue_settings& queue,
       spec.columns.push_back({c.name, column_role::data, c.generated, c.type});
   auto described = table::make(std::move(spec));
   if (!described)
-    return tl::make_unexpected(
+    return std::unexpected(
       std::move(described).error().in_subscription(queue.queue.name));
   auto full = queue.queue;
   full.description = std::move(*described);

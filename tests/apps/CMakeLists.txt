@@ -43,7 +43,7 @@ if(TARGET inboxctl AND INBOX_SQLITE)
   add_dependencies(inboxctl_tests inboxctl)
   # The command that compiles what `init --cpp` prints.
   set_source_files_properties(inboxctl_adopt.cpp PROPERTIES COMPILE_DEFINITIONS
-    "INBOX_CHECK_SYNTAX=\"${INBOX_USER_COMPILER} -std=c++20 -fsyntax-only -Wall -Werror -I'$<JOIN:$<TARGET_PROPERTY:inbox_core,INCLUDE_DIRECTORIES>,' -I'>'\"")
+    "INBOX_CHECK_SYNTAX=\"${INBOX_USER_COMPILER} -std=c++23 -fsyntax-only -Wall -Werror -I'$<JOIN:$<TARGET_PROPERTY:inbox_core,INCLUDE_DIRECTORIES>,' -I'>'\"")
   if(INBOX_MONITOR)
     inbox_suites(inboxctl_ui_tests
       SOURCES inboxctl_ui.cpp user.cpp

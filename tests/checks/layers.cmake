@@ -5,7 +5,7 @@
 cmake_minimum_required(VERSION 4.4)
 
 set(std_header "^[a-z_0-9]+$")
-set(core_foreign "${std_header}|^nlohmann/json|^tl/expected|^boost/pfr")
+set(core_foreign "${std_header}|^nlohmann/json|^boost/pfr")
 set(core_libraries "${core_foreign}|^toml\\+\\+/|^date/p?tz\\.h$")
 set(posix "^(sys|linux|netinet|arpa)/|^(unistd|fcntl|poll|pthread|signal|spawn|time|errno|dlfcn|netdb|stdlib)\\.h$")
 

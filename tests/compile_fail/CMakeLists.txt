@@ -4,6 +4,7 @@ foreach(file IN ITEMS
     accepted
     actors
     columns
+    dropped_errors
     durable
     forms
     handlers

@@ -1,6 +1,6 @@
 # Compiles one file for its errors alone: exactly as many as it announces, each
 # with exactly the text it announces.
-set(flags -std=c++20 -fsyntax-only -DINBOX_REFUSED_CASES)
+set(flags -std=c++23 -fsyntax-only -DINBOX_REFUSED_CASES)
 foreach(folder IN LISTS includes)
   if(folder)
     list(APPEND flags "-I${folder}")

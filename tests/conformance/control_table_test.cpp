@@ -64,7 +64,8 @@ CONFORMANCE("O-1", "a question mark in a schema's name is not a placeholder") {
   unbox(told.create(ada.on()));
   CAF_CHECK(told.add(ada.on(), {"pause", "jobs", "one"}) == true);
   CAF_CHECK(told.change(ada.on(), {"pause", "jobs", "two"}, "one") == true);
-  CAF_CHECK(told.read(ada.on(), "pause").map(names) == texts{"pause:jobs=two"});
+  CAF_CHECK(told.read(ada.on(), "pause").transform(names)
+            == texts{"pause:jobs=two"});
   CAF_CHECK(told.remove(ada.on(), "pause", "jobs") == true);
   if (!s.is_sqlite())
     s.db().run("DROP SCHEMA " + quoted + (s.is_postgres() ? " CASCADE" : ""));

@@ -118,7 +118,7 @@ CONFORMANCE("N-4", "a full database loses no row, and goes on with room") {
     unbox(served.with_session([most](connection& on) -> expected<void> {
       const auto set = on.execute(
         "PRAGMA max_page_count = " + std::to_string(most), {});
-      return set ? expected<void>{} : tl::make_unexpected(set.error());
+      return set ? expected<void>{} : std::unexpected(set.error());
     }));
   };
   limit_to(pages + 1);

@@ -107,9 +107,9 @@ CONFORMANCE("C-405", "a handler's answer is sent before its row ends") {
   how.on_failure = retry_it;
   shop.serve(
     "orders.new",
-    [](const shop::order& o) -> tl::expected<shop::receipt, outcome> {
+    [](const shop::order& o) -> std::expected<shop::receipt, outcome> {
       if (o.number == 0)
-        return tl::make_unexpected(drop());
+        return std::unexpected(drop());
       return shop::receipt{o.number};
     },
     how);

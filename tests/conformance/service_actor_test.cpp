@@ -406,7 +406,10 @@ CAF_TEST(a layer sees the error of its write unless batches pass through it) {
     auto served = s.make();
     served.layer([&errors](outgoing message, const publisher& next) {
       message.payload += "!";
-      return next(message).or_else([&errors](const failure&) { ++errors; });
+      return next(message).transform_error([&errors](failure why) {
+        ++errors;
+        return why;
+      });
     });
     s.start(std::move(served), {.batches_through_layers = batches});
     const auto replies = s.burst(2, [&](int) { return s.publish("x"); });

@@ -57,7 +57,7 @@ CAF_TEST(an interrupt is safe at any moment) {
     auto c = closed({});
     std::thread breaker{[&] { c->interrupt(); }};
     if (c->open())
-      c->execute("SELECT 1", {});
+      (void)c->execute("SELECT 1", {});
     breaker.join();
     CAF_CHECK(c->is_lost());
   }

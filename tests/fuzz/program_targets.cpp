@@ -27,7 +27,7 @@ void require_plain_reason(const handled& answer) {
 bool run_worker_line(std::string_view input) {
   const auto message = inboxctl::read_worker_line(input);
   if (!message) {
-    require_plain_reason(tl::make_unexpected(message.error()));
+    require_plain_reason(std::unexpected(message.error()));
     return false;
   }
   if (const auto* end = std::get_if<inboxctl::outcome_message>(&*message)) {

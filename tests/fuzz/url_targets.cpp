@@ -55,7 +55,7 @@ bool run_redis_url(std::string_view input) {
 
 bool run_stream_url(std::string_view input) {
   return run_url("redis", input, [](const std::string& url) {
-    return redis::read_stream_url(url).map(
+    return redis::read_stream_url(url).transform(
       [](const redis::stream_url& parsed) { return parsed.server; });
   });
 }
@@ -70,7 +70,7 @@ bool run_nats_url(std::string_view input) {
 
 bool run_amqp_url(std::string_view input) {
   return run_url("amqp", input, [](const std::string& url) {
-    return rabbitmq::address::parse(url).map([](const auto& parsed) {
+    return rabbitmq::address::parse(url).transform([](const auto& parsed) {
       return shown_address{.description = parsed.description()};
     });
   });
@@ -78,7 +78,7 @@ bool run_amqp_url(std::string_view input) {
 
 bool run_kafka_url(std::string_view input) {
   return run_url("kafka", input, [](const std::string& url) {
-    return kafka::configuration::parse(url).map([](const auto& parsed) {
+    return kafka::configuration::parse(url).transform([](const auto& parsed) {
       return shown_address{.description = parsed.description()};
     });
   });
@@ -86,7 +86,7 @@ bool run_kafka_url(std::string_view input) {
 
 bool run_http_url(std::string_view input) {
   return run_url("https", input, [](const std::string& url) {
-    return http::endpoint::parse(url, {}).map([](const auto& parsed) {
+    return http::endpoint::parse(url, {}).transform([](const auto& parsed) {
       return shown_address{.description = parsed.origin};
     });
   });

@@ -296,7 +296,7 @@ private:
       actors::ask(self.ptr(), handle, 60s, to, request, key...)
         .receive([&](const std::string& text) { reply = text; },
                  [&](const caf::error& why) {
-                   reply = tl::make_unexpected(to_failure(why));
+                   reply = std::unexpected(to_failure(why));
                  });
     };
     if (const auto key = key_of(command))

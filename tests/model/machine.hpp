@@ -90,7 +90,7 @@ struct machine {
     const auto script = json::parse(message.script);
     auto& promise = promises[script.at("id").dump()];
     promise = out.make_promise<std::string>(delay_of(script));
-    return perform("run", script, {}, out, *shared).map([&](const auto&) {
+    return perform("run", script, {}, out, *shared).transform([&](const auto&) {
       return promise;
     });
   }
@@ -98,7 +98,7 @@ struct machine {
   expected<void> on(const answer& then, const result& reply, effects& out,
                     environment* shared) {
     return perform("answer", json::parse(then.script), reply, out, *shared)
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 
   void on_failed(const failed_message& failed, effects& out,
@@ -218,9 +218,10 @@ inline void machine::act(const json& step, const result& reply, effects& out,
     out.erase();
   } else if (what == "keep") {
     const auto id = step.at("promise").dump();
-    out.reply(promises[id], step.value("fails", false)
-                              ? refuse(errc::constraint, "refused")
-                              : reply.map([&](auto&) { return "ok " + id; }));
+    out.reply(promises[id],
+              step.value("fails", false)
+                ? refuse(errc::constraint, "refused")
+                : reply.transform([&](auto&) { return "ok " + id; }));
   } else {
     throw std::logic_error{"unknown step " + what};
   }

@@ -6,7 +6,7 @@ read_package() {
   # pkg-config escapes the spaces in the prefix, which `read` without -r undoes.
   # shellcheck disable=SC2162
   read -a flags < <(cd "$1"/*/pkgconfig && PKG_CONFIG_PATH=$PWD pkg-config --cflags ./*.pc)
-  flags+=(-std=c++20 -fsyntax-only -Wall -Wextra -Wpedantic -Werror)
+  flags+=(-std=c++23 -fsyntax-only -Wall -Wextra -Wpedantic -Werror)
   mapfile -t headers < <(cd "$1/include" && find inbox -name '*.hpp' | sort)
   [[ ${#headers[@]} -gt 0 ]] || { echo "no header is installed in $1"; exit 1; }
 }

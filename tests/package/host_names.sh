@@ -9,7 +9,7 @@ compiler=$1 prefix=$2
 read_package "$prefix"
 
 # Keywords, and the global names of libinbox and of the libraries that it uses.
-reserved='enum|namespace|inbox|std|caf|nlohmann|tl|pqxx|sql|SQLite|sqlite3|pg_conn|PGconn'
+reserved='enum|namespace|inbox|std|caf|nlohmann|pqxx|sql|SQLite|sqlite3|pg_conn|PGconn'
 mapfile -t names < <(cd "$prefix/include" && sed -E 's,//.*|".*",,' "${headers[@]}" \
   | grep -oP '\b(enum class|struct|class|union|enum|using|concept|namespace) \K\w+' \
   | sort -u | grep -vxE "$reserved")

@@ -85,7 +85,7 @@ execute_process(COMMAND pkg-config --cflags --libs inbox-actors inbox-sqlite
 separate_arguments(told UNIX_COMMAND "${told}")
 separate_arguments(flags UNIX_COMMAND "${FLAGS}")
 must("building the user's program by pkg-config" ${LAUNCHER} "${COMPILER}"
-  -std=c++20 ${flags} -c "${USER_DIR}/main.cpp" -o "${WORK_DIR}/user.o" ${told})
+  -std=c++23 ${flags} -c "${USER_DIR}/main.cpp" -o "${WORK_DIR}/user.o" ${told})
 must("linking it by pkg-config" "${COMPILER}" ${flags} "${WORK_DIR}/user.o" ${told}
   -o "${WORK_DIR}/user")
 must("running that one" "${WORK_DIR}/user" "${WORK_DIR}/others.sqlite")

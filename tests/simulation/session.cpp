@@ -134,7 +134,7 @@ private:
 
   expected<claimed_rows> claim() {
     if (is_lost())
-      return tl::make_unexpected(*result_.session_lost);
+      return std::unexpected(*result_.session_lost);
     if (!on_->rows.empty())
       in_.judge().breaks(on_->rows.front().id,
                          "its session claims more before it has ended");
@@ -146,7 +146,7 @@ private:
     if (what == fate::written || what == fate::stalled)
       (void)in_.take(*on_, *request_.claim, now_);
     lose();
-    return tl::make_unexpected(*result_.session_lost);
+    return std::unexpected(*result_.session_lost);
   }
 
   void fail(const settlement& s, const failure& why) {

@@ -51,7 +51,7 @@ void send_requests(caf::event_based_actor* self,
                    const bank_handle& bank) {
   const auto fail = [](const caf::error& why) {
     inbox::or_exit(
-      inbox::expected<void>{tl::make_unexpected(inbox::to_failure(why))});
+      inbox::expected<void>{std::unexpected(inbox::to_failure(why))});
   };
   for (int caller = 0; caller < callers; ++caller) {
     const auto name = "key" + std::to_string(caller);

@@ -100,7 +100,7 @@ write_target c_api_caller(write_shop& shop,
 inline writer statement_writer(write_shop& shop, const other_client& client) {
   const auto format = format_of(shop, client);
   const auto run = [&client](const expected<sql_statement>& insert) {
-    return insert.map(client.run) ? "ran" : "refused";
+    return insert.transform(client.run) ? "ran" : "refused";
   };
   writer calls;
   calls.enqueue = [=, &shop](const std::string& job,
@@ -171,10 +171,10 @@ inline write_target queue_actor_target(write_shop& shop, queue_host<>& host) {
   writer calls;
   calls.enqueue = [&host, out](const std::string& job,
                                const job_options& options) {
-    return result_text(
-      host.put<enqueued_job>(out, job, options).map([](enqueued_job added) {
-        return row_id{added.id, added.became};
-      }));
+    return result_text(host.put<enqueued_job>(out, job, options)
+                         .transform([](enqueued_job added) {
+                           return row_id{added.id, added.became};
+                         }));
   };
   return {.name = "queue actor",
           .run = [calls](const write_body& body, bool) { body(calls); },

@@ -118,7 +118,7 @@ private:
   static expected<actor_handler>
   from_result(const caf::expected<Handle>& handle) {
     if (!handle)
-      return tl::make_unexpected(to_failure(handle.error()));
+      return std::unexpected(to_failure(handle.error()));
     return from_result<Job>(*handle);
   }
 };

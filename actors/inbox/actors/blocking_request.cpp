@@ -71,7 +71,7 @@ request_offer::result ask_directly(const database& source,
       case request_offer::withdrawal::too_late: break;
     }
   if (!has_ended(std::clamp<duration>(timeout, 2s, max_delay) - patience))
-    return {.replies = {tl::make_unexpected(
+    return {.replies = {std::unexpected(
               store::unconfirmed_turn("its commit is overdue"))}};
   return finished.get();
 }
@@ -94,13 +94,13 @@ expected<std::string> blocking_request::run(service& server,
                                             const virtual_clock* clock) {
   const auto& source = server.database_pool().to;
   if (!source)
-    return tl::make_unexpected(naming(queue)(source.error()));
+    return std::unexpected(naming(queue)(source.error()));
   const auto& queues = server.body_->queues;
   const auto begun = instant::clock::now();
   auto address = store::make_request(request);
   auto direct = ask_directly(**source, queue, request, timeout);
   if (!direct.replies.empty() && direct.replies.front())
-    return std::move(*direct.replies.front()).map_error(naming(queue));
+    return std::move(*direct.replies.front()).transform_error(naming(queue));
   if (direct.may_have_run)
     address = store::make_request(request);
   const awaited_reply local{**source, queue, address};
@@ -133,7 +133,7 @@ expected<void> blocking_request::read(service& server,
                                       duration timeout) {
   const auto& source = server.database_pool().to;
   if (!source)
-    return tl::make_unexpected(naming(queue)(source.error()));
+    return std::unexpected(naming(queue)(source.error()));
   return server.body_->queues.pool_of(queue)->run(
     [&](connection& link) {
       return reader({link, (*source)->speaks(), queue});
@@ -151,14 +151,14 @@ blocking_request::next_timer(service& server, time_point now) {
   const auto queues = server.body_->queues.declared().subscriptions();
   std::optional<time_point> next;
   const auto read_timer = [&](const store::executor& tables) {
-    return store::read_next_timer(tables, now).map([&next](auto due) {
+    return store::read_next_timer(tables, now).transform([&next](auto due) {
       next = !next || (due && due < next) ? due : next;
     });
   };
   for (const auto& queue : queues)
     if (queue.holds_actors || queue.group() == signals_queue)
       if (auto done = read(server, queue, read_timer); !done)
-        return tl::make_unexpected(std::move(done).error());
+        return std::unexpected(std::move(done).error());
   return next;
 }
 
@@ -168,7 +168,7 @@ expected<void> ask_target<service>::read(service& server,
                                          const subscription& queue,
                                          const detail::table_reader& reader) {
   return actors::blocking_request::read(server, queue, reader)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<std::string> ask_target<service>::ask(service& server,

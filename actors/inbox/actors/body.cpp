@@ -82,8 +82,10 @@ expected<void> service::body::start_parts() {
            .and_then([this] { return queues.connect(); });
   // Only now are the distributed schemas known, which have their own pools.
   done = done.and_then([this] {
-    return check_connection_limit().or_else(
-      [this](const failure&) { queues.disconnect(); });
+    auto fits = check_connection_limit();
+    if (!fits)
+      queues.disconnect();
+    return fits;
   });
   has_started_ = done.has_value(); // until here a start may be tried again
   if (done) {
@@ -102,7 +104,7 @@ expected<void> service::body::stop() {
     log.flush();
   }
   if (auto why = context.end->stopped_by())
-    return tl::make_unexpected(std::move(*why));
+    return std::unexpected(std::move(*why));
   return {};
 }
 
@@ -158,7 +160,7 @@ expected<void> service::body::call_hooks(stage now) const {
         if (auto done = call(); !done)
           return done;
       } catch (...) {
-        return tl::make_unexpected(detail::exception_failure(
+        return std::unexpected(detail::exception_failure(
           errc::handler_failed, "a lifecycle callback threw: "));
       }
   return {};

@@ -33,7 +33,7 @@ failure to_failure(const caf::error& why);
 template <class T>
 T or_exit(caf::expected<T> result) {
   if (!result)
-    or_exit(expected<void>{tl::make_unexpected(to_failure(result.error()))});
+    or_exit(expected<void>{std::unexpected(to_failure(result.error()))});
   if constexpr (!std::is_void_v<T>)
     return std::move(*result);
 }

@@ -49,7 +49,7 @@ struct handle_types<durable<State, Messages...>> {
     if constexpr (std::is_void_v<reply<Message>>)
       return caf::message{};
     else
-      return decode_reply<reply<Message>>(json).map(
+      return decode_reply<reply<Message>>(json).transform(
         [](reply<Message> read) { return caf::make_message(std::move(read)); });
   }
 

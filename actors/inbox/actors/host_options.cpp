@@ -123,7 +123,7 @@ auto read_option_group(const caf::actor_system_config& config,
     apply_opposites(*members, flags);
   settings::section section{source, name, tree};
   auto result = read(section);
-  return section.finish().map([&result] { return std::move(result); });
+  return section.finish().transform([&result] { return std::move(result); });
 }
 
 } // namespace

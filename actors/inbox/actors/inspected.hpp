@@ -46,7 +46,7 @@ struct input_of<inspected<T>> {
   static expected<inspected<T>> read(const delivery& d) {
     const auto payload = input_of<std::span<const std::byte>>::read(d);
     if (!payload)
-      return tl::make_unexpected(payload.error());
+      return std::unexpected(payload.error());
     inspected<T> into;
     if (actors::from_octets(*payload, into.value))
       return into;

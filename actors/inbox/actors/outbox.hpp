@@ -156,7 +156,8 @@ public:
         const auto row = row_of(message, *to);
         return enqueue_many(in, *to, std::span<const new_row>{&row, 1});
       })
-      .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
+      .transform(
+        [](std::vector<row_id> ids) { return std::move(ids.front()); });
   }
   /// The same for a value of a `published` type, written as JSON.
   template <class Db, published T>
@@ -179,17 +180,17 @@ public:
     using writer = job_target<std::remove_const_t<Target>>;
     const auto to = records_of(message.name);
     if (!to)
-      return tl::make_unexpected(to.error());
+      return std::unexpected(to.error());
     const auto row = row_of(message, **to);
     JobOptions job;
     job.notify = options.notify;
     if constexpr (requires { &writer::add_one; })
-      return writer::add_one(in, **to, row, job).map([](row_id id) -> value {
-        return static_cast<value&&>(id);
-      });
+      return writer::add_one(in, **to, row, job)
+        .transform([](row_id id) -> value { return static_cast<value&&>(id); });
     else
       return writer::add(in, **to, {&row, 1}, job)
-        .map([](std::vector<row_id> ids) -> value { return ids.front(); });
+        .transform(
+          [](std::vector<row_id> ids) -> value { return ids.front(); });
   }
   /// Records a value of a `published` type, written as JSON, in the caller's
   /// own transaction.
@@ -218,7 +219,7 @@ public:
                                            record_options options = {}) const {
     const auto records = records_of(message.name);
     if (!records)
-      return tl::make_unexpected(records.error());
+      return std::unexpected(records.error());
     return inbox::insert_statement(format, **records,
                                    row_of(message, **records),
                                    {.notify = options.notify});

@@ -14,7 +14,7 @@ namespace {
 expected<const subscription*> find_writable(const actors::queue_set& queues,
                                             std::string_view name) {
   return queues.declared().find(name).and_then([&](const subscription* queue) {
-    return queues.writer()->may_write().map([queue] { return queue; });
+    return queues.writer()->may_write().transform([queue] { return queue; });
   });
 }
 
@@ -49,7 +49,7 @@ expected<bool> set_queue_paused(const actors::queue_set& queues,
                                 std::optional<std::string_view> paused_by) {
   const auto served = find_writable(queues, queue);
   if (!served)
-    return tl::make_unexpected(served.error());
+    return std::unexpected(served.error());
   const auto writer = queues.writer();
   auto changed = queues.pool_of(**served)->run([&](connection& database) {
     return paused_by ? pause(database, writer->sql(), **served, *paused_by,
@@ -57,8 +57,7 @@ expected<bool> set_queue_paused(const actors::queue_set& queues,
                      : resume(database, writer->sql(), **served);
   });
   if (!changed)
-    return tl::make_unexpected(
-      std::move(changed.error()).in_subscription(queue));
+    return std::unexpected(std::move(changed.error()).in_subscription(queue));
   queues.refresh_controls(**served);
   return changed;
 }
@@ -69,17 +68,17 @@ expected<std::uint64_t> redrive_queue(const actors::queue_set& queues,
                                       const log_sink& log) {
   const auto served = find_writable(queues, queue);
   if (!served)
-    return tl::make_unexpected(served.error());
+    return std::unexpected(served.error());
   if (options.ids.empty() && !options.with_others)
     if (auto own = check_dead_are_own(
           **served, queues.declared().subscriptions(), "set with_others");
         !own)
-      return tl::make_unexpected(std::move(own.error()));
+      return std::unexpected(std::move(own.error()));
   const auto done = queues.pool_of(**served)->run([&](connection& database) {
     return redrive_on(database, *queues.writer(), **served, options);
   });
   if (!done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   if (done->why)
     log({.level = log_level::warning,
          .text = "dead letters stay where they are: the database rejects them",
@@ -98,16 +97,16 @@ expected<std::vector<row_id>> service::enqueue_into(std::string_view queue,
   const auto& queues = body_->queues;
   const auto served = queues.declared().find(queue);
   if (!served)
-    return tl::make_unexpected(served.error());
+    return std::unexpected(served.error());
   const auto& name = (*served)->description.name();
   if (to.name() == name)
     return queues.requests()->add_and_wait(**served, to, rows);
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::unknown_queue, "the rows belong to the table " + to.name().qualified()
                            + ", which is not this queue's table; "
                              "enqueue them in a queue of that table"}
-                               .in_subscription(queue)
-                               .on_table(name.qualified()));
+                           .in_subscription(queue)
+                           .on_table(name.qualified()));
 }
 
 expected<bool> service::pause(std::string_view queue, std::string_view by) {

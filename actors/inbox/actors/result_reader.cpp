@@ -16,7 +16,7 @@ void start_result_wait(actors::client_actor& actor, await_result& wanted,
     return actor.reply(pending,
                        caf::make_message(actors::remote_request_error()));
   if (!wanted.queue)
-    return done(tl::make_unexpected(wanted.queue.error()));
+    return done(std::unexpected(wanted.queue.error()));
   actor.wait(pending,
              std::make_shared<const subscription>(std::move(*wanted.queue)),
              {.id = wanted.id, .timeout = wanted.timeout, .done = done});

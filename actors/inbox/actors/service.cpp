@@ -148,7 +148,7 @@ bool service::wait(duration at_most) {
 }
 
 expected<row_id> service::enqueue(std::string_view queue, const new_row& row) {
-  return enqueue_many(queue, {&row, 1}).map([](std::vector<row_id> ids) {
+  return enqueue_many(queue, {&row, 1}).transform([](std::vector<row_id> ids) {
     return std::move(ids.front());
   });
 }

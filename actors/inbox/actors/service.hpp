@@ -107,7 +107,7 @@ public:
       "inbox: the database that the handler writes to does not open "
       "transactions as the description says; SQLite has modes, and "
       "servers have isolation levels");
-    auto queue = to_table<Row>().map([&name, &how](table t) {
+    auto queue = to_table<Row>().transform([&name, &how](table t) {
       return subscription{std::move(name), std::move(t), std::move(how)};
     });
     return serve(std::move(queue), adapt(std::move(with)));
@@ -184,7 +184,7 @@ public:
   template <described Row, class Elsewhere>
   requires(detail::runs_elsewhere<Elsewhere>) service& serve(
     std::string name, const Elsewhere& with, subscription_settings how = {}) {
-    return serve(to_table<Row>().map([&name, &how](table t) {
+    return serve(to_table<Row>().transform([&name, &how](table t) {
       return subscription{std::move(name), std::move(t), std::move(how)};
     }),
                  with);
@@ -249,7 +249,7 @@ public:
   template <described Row>
   service& ingest(expected<shared_source> from, std::string queue,
                   ingest_settings settings = {}) {
-    return ingest(std::move(from), to_table<Row>().map([&queue](table t) {
+    return ingest(std::move(from), to_table<Row>().transform([&queue](table t) {
       return subscription{std::move(queue), std::move(t), {}};
     }),
                   std::move(settings));
@@ -279,9 +279,9 @@ public:
       message = m;
       return expected<void>{};
     }}(value);
-    return schedule_any(when,
-                        written.map([&message] { return std::move(message); }),
-                        std::move(how));
+    return schedule_any(
+      when, written.transform([&message] { return std::move(message); }),
+      std::move(how));
   }
 
   /// Calls a function at that point of the service's life, one after the other.
@@ -334,7 +334,8 @@ public:
   template <described Row>
   expected<row_id> enqueue(std::string_view queue, const Row& row) {
     return enqueue_many(queue, std::span<const Row>{&row, 1})
-      .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
+      .transform(
+        [](std::vector<row_id> ids) { return std::move(ids.front()); });
   }
 
   /// Adds rows to a queue this service serves, all or none, and wakes it once

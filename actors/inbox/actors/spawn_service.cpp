@@ -99,7 +99,7 @@ private:
   caf::result<added_row> on(add_row request) {
     const auto queue = find(request.queue);
     if (!queue)
-      return added_row{tl::make_unexpected(queue.error())};
+      return added_row{std::unexpected(queue.error())};
     const auto bytes = content_bytes(request.row);
     return accept<added_row>(
       {.queue = order_key(&(*queue)->description, (*queue)->group()),
@@ -108,7 +108,7 @@ private:
         std::vector<new_row> rows;
         rows.push_back(std::move(row));
         writer_->add(queue, std::move(rows), [done](auto ids) {
-          done(ids.map([](auto& all) { return std::move(all.front()); }));
+          done(ids.transform([](auto& all) { return std::move(all.front()); }));
         });
       });
   }
@@ -116,7 +116,7 @@ private:
   caf::result<signal_reply> on(signal_workflow request) {
     const auto queue = find(request.queue);
     if (!queue)
-      return signal_reply{tl::make_unexpected(queue.error())};
+      return signal_reply{std::unexpected(queue.error())};
     const auto bytes = content_bytes(request.signal);
     return accept<signal_reply>(
       {.queue = order_key(&(*queue)->description, (*queue)->group()),
@@ -165,12 +165,13 @@ private:
 
   /// A copy, because a write on an abandoned connection outlives the service.
   expected<batch_writer::shared_queue> find(const std::string& queue) {
-    return parts().queues.declared().find(queue).map([this](auto* declared) {
-      auto& copy = queues_[declared];
-      if (!copy)
-        copy = std::make_shared<const subscription>(*declared);
-      return copy;
-    });
+    return parts().queues.declared().find(queue).transform(
+      [this](auto* declared) {
+        auto& copy = queues_[declared];
+        if (!copy)
+          copy = std::make_shared<const subscription>(*declared);
+        return copy;
+      });
   }
 
   // -- stopping: handlers end, accepted writes end, connections close ---------
@@ -249,7 +250,7 @@ expected<service_actor> spawn_service(caf::actor_system& host, service served) {
 expected<service_actor> spawn_service(caf::actor_system& host, service served,
                                       service_actor_settings settings) {
   auto shared = std::make_shared<service>(std::move(served));
-  return shared->start().map([&]() -> service_actor {
+  return shared->start().transform([&]() -> service_actor {
     return actors::spawn_state<actors::service_host_state, caf::detached>(
       host, shared, settings);
   });

@@ -70,7 +70,8 @@ private:
 
 expected<monitor> monitor::open(const service& of, monitor_settings how) {
   auto made = std::make_unique<body>(of, how);
-  return made->listen(how).map([&made] { return monitor{std::move(made)}; });
+  return made->listen(how).transform(
+    [&made] { return monitor{std::move(made)}; });
 }
 
 monitor::monitor(std::unique_ptr<body> made) noexcept

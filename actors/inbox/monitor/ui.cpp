@@ -20,7 +20,7 @@ public:
 expected<ui> ui::open(pool over, std::vector<subscription> queues,
                       ui_settings how) {
   if (!over.to)
-    return tl::make_unexpected(over.to.error());
+    return std::unexpected(over.to.error());
   const auto size = std::clamp(over.connection_limit.value_or(pool_size), 1U,
                                pool_size);
   return open_with({.database = *over.to, .size = size}, over,
@@ -71,12 +71,12 @@ expected<ui> ui::open_with(const actors::connection_source& source, pool over,
   for (auto& queue : queues) {
     auto one = job_counter::make(*source.database, std::move(queue));
     if (!one)
-      return tl::make_unexpected(std::move(one.error()));
+      return std::unexpected(std::move(one.error()));
     shown.push_back(std::move(*one));
   }
   auto made = std::make_unique<body>(source, std::move(over), std::move(shown),
                                      std::move(how), !has_token, host);
-  return made->server().listen().map([&] { return ui{std::move(made)}; });
+  return made->server().listen().transform([&] { return ui{std::move(made)}; });
 }
 
 ui::ui(std::unique_ptr<body> made) noexcept : body_{std::move(made)} {}

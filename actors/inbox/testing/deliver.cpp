@@ -49,7 +49,7 @@ delivered deliver_row(const handler& to, expected<table> of,
                       std::vector<value> cells, const told& about) {
   delivered what;
   if (!of)
-    return what.answer = tl::make_unexpected(of.error()), what;
+    return what.answer = std::unexpected(of.error()), what;
   const claimed_rows rows{.number = 1,
                           .asked = 1,
                           .rows = one_row(*of, cells, about),
@@ -59,7 +59,7 @@ delivered deliver_row(const handler& to, expected<table> of,
     subscription{about.group, std::move(*of), {}});
   const auto d = delivery::from_row(statements, rows, 0, 1);
   if (!d)
-    return what.answer = tl::make_unexpected(d.error()), what;
+    return what.answer = std::unexpected(d.error()), what;
   const publisher keeps{[&what](const outgoing& message) -> expected<void> {
     what.published.push_back(message);
     return {};

@@ -96,7 +96,7 @@ struct session {
 
   void on(paid then, inbox::expected<std::int64_t> result, inbox::effects& effects, const tariff& prices) {
     if (!result) {
-      effects.reply(then.caller, tl::make_unexpected(result.error()));
+      effects.reply(then.caller, std::unexpected(result.error()));
       return effects.erase();
     }
     effects.repeat_timer("meter", prices.period, tick{});

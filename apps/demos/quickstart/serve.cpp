@@ -90,7 +90,7 @@ inbox::handler digesting(const std::string& store) {
 }
 
 inbox::expected<inbox::subscription> queue() {
-  return inbox::to_table<task>().map([](inbox::table tasks) {
+  return inbox::to_table<task>().transform([](inbox::table tasks) {
     inbox::subscription q{"tasks", std::move(tasks), {}};
     q.settings.workers = 4;
     // Short, so that what a killed process held comes back soon.

@@ -31,10 +31,10 @@ public:
   expected<exit_code> run() {
     const auto choices = choices_of(options_);
     if (!choices)
-      return tl::unexpected{choices.error()};
+      return std::unexpected{choices.error()};
     const auto found = find_pool_settings(url_, file(), force_);
     if (!found)
-      return tl::unexpected{found.error()};
+      return std::unexpected{found.error()};
     settings_ = *found;
     return open_table({}).and_then([&](adoption table) {
       return plan_with_user(table, *choices, with_)
@@ -67,7 +67,7 @@ private:
       })
       .and_then([&] { return apply(report); })
       .and_then([&] { return write_file(report); })
-      .map([&] {
+      .transform([&] {
         print_adoption(report, with_);
         return exit_code::success;
       });
@@ -76,11 +76,11 @@ private:
   expected<void> prepare_file(adoption_report& report) {
     const auto sections = to_configuration(report.proposed);
     if (!sections)
-      return tl::unexpected{sections.error()};
+      return std::unexpected{sections.error()};
     text_ = database_section(url_, settings_) + *sections;
     const auto wanted = inbox::parse_configuration(text_, file(), variables());
     if (!wanted)
-      return tl::unexpected{wanted.error()};
+      return std::unexpected{wanted.error()};
     std::error_code unreadable;
     const bool is_kept = !force_ && std::filesystem::exists(file(), unreadable);
     if (is_kept && !is_configured(*wanted))
@@ -119,7 +119,7 @@ private:
       return {};
     return open_table({.statement_timeout = migration_timeout})
       .and_then([&](adoption table) { return table.apply(report.migration); })
-      .map([&] { report.applied = true; });
+      .transform([&] { report.applied = true; });
   }
 
   expected<void> write_file(const adoption_report& report) const {

@@ -116,7 +116,7 @@ inbox::expected<std::vector<choice>> choices_of(const adopt_options& options) {
       auto parsed = parse_choice(
         *std::ranges::find(choice_flags, what, &choice_flag::what), argument);
       if (!parsed)
-        return tl::unexpected{parsed.error()};
+        return std::unexpected{parsed.error()};
       choices.push_back(std::move(*parsed));
     }
   if (options.all_queues)

@@ -83,7 +83,7 @@ expected<std::vector<inbox::value>> find_removable(const job_finder& finder,
   auto admin = admin_of(finder.work);
   auto matches = inbox::detail::separate_actors(admin, finder.queue, *ids);
   if (!matches)
-    return tl::unexpected{matches.error()};
+    return std::unexpected{matches.error()};
   auto statuses = filter.state == "delayed"
                     ? read_statuses(finder.work, finder.queue, matches->actors)
                     : inbox::workflow_statuses{};
@@ -106,7 +106,7 @@ expected<void> check_mail_is_read(const workspace& work, inbox::admin& admin,
         || admin.actor_state(queue, key))
       return {};
     return inbox::detail::checked_actor_key(queue, bare_key(queue, key))
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
   if (holds_actors(admin, queue))
     return inbox::refuse(inbox::errc::invalid_setting,

@@ -24,7 +24,7 @@ std::string bare_key(const inbox::subscription& queue, std::string unique_key) {
 inbox::expected<inbox::value> find_actor(inbox::admin& admin,
                                          const inbox::subscription& queue,
                                          const std::string& key) {
-  auto found = admin.find_by_key(queue, key).map_error(explaining(queue));
+  auto found = admin.find_by_key(queue, key).transform_error(explaining(queue));
   if (found ? admin.actor_state(queue, key).has_value()
             : found.error().code() != inbox::errc::no_such_job)
     return found;
@@ -36,8 +36,8 @@ inbox::expected<inbox::value> find_typed_actor(inbox::admin& admin,
                                                const inbox::subscription& queue,
                                                const std::string& key) {
   return admin.show_actor(queue, key, {.limit = 1})
-    .map([](const inbox::actor_details& actor) { return actor.id; })
-    .map_error(explaining(queue));
+    .transform([](const inbox::actor_details& actor) { return actor.id; })
+    .transform_error(explaining(queue));
 }
 
 bool holds_actors(inbox::admin& admin, const inbox::subscription& queue) {

@@ -49,11 +49,11 @@ inbox::expected<exit_code> list_actors(const actor_list_arguments& given,
   const auto work = open_workspace(with, {given.queue});
   auto admin = work.and_then(open_admin);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
   const auto actors = admin->list_actors(queue, given.filter);
   if (!actors)
-    return tl::unexpected{explain(actors.error(), queue)};
+    return std::unexpected{explain(actors.error(), queue)};
   std::cout << (with.options.json
                   ? document(actor_list_json(given, *actors))
                   : actor_list_text(*actors, given.filter.limit));

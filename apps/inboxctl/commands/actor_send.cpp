@@ -59,16 +59,16 @@ inbox::expected<exit_code> send_to_actor(const actor_message_arguments& given,
                                          const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto message = to_actor_message(queue, given);
   if (!message)
-    return tl::unexpected{std::move(message).error()};
+    return std::unexpected{std::move(message).error()};
   auto admin = open_admin(*work);
   if (!admin)
-    return tl::unexpected{std::move(admin).error()};
+    return std::unexpected{std::move(admin).error()};
   if (auto fits = check_is_for_actors(*admin, queue); !fits)
-    return tl::unexpected{std::move(fits).error()};
+    return std::unexpected{std::move(fits).error()};
   return send_and_print(*work, *admin,
                         {.queue = given.queue,
                          .id = message->key.value_or(""),

@@ -19,7 +19,7 @@ inbox::expected<exit_code> asyncapi(const std::vector<std::string>& names,
                                     const surroundings& with) {
   const auto work = open_workspace(with, names);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   std::vector<inbox::documented_queue> all;
   for (const auto& q : work->queues)
     all.push_back({q.queue});

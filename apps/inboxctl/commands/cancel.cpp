@@ -85,7 +85,7 @@ find_rows(inbox::admin& admin, const inbox::subscription& queue,
     alone.description = queue.description.with_row_alone(id);
     const auto page = admin.list(alone, {.limit = 1});
     if (!page)
-      return tl::unexpected{page.error()};
+      return std::unexpected{page.error()};
     const auto state = page->jobs.empty() ? processed : page->jobs[0].state;
     rows.push_back({id, state == processed ? "unknown"
                         : state == ready && page->hides_work
@@ -125,7 +125,7 @@ cancel_rows(inbox::admin& admin, const inbox::subscription& queue,
              [&bar](std::uint64_t done) { bar.at(done); }, how.force,
              [&reports](const auto& job) { reports[job.index] = job; },
              how.ids.empty(), state && state != inbox::job_state::in_work})
-    .map([&](const std::vector<inbox::cancel_state>& states) {
+    .transform([&](const std::vector<inbox::cancel_state>& states) {
       std::vector<row_found> rows;
       for (std::size_t at = 0; at < ids.size(); ++at)
         rows.push_back(
@@ -141,14 +141,14 @@ cancel_selected(inbox::admin& admin, const inbox::subscription& queue,
                 const reporter& tell) {
   const auto actors = admin.find_actors(queue, ids);
   if (!actors)
-    return tl::unexpected{actors.error()};
+    return std::unexpected{actors.error()};
   if (!how.dry_run && !actors->empty())
     if (auto agreed = confirm(
           fmt::format("Remove the state of {}?",
                       named_actors_text(admin, queue, *actors)),
           how.actors, tell);
         !agreed)
-      return tl::unexpected{std::move(agreed.error())};
+      return std::unexpected{std::move(agreed.error())};
   auto rows = !how.dry_run      ? cancel_rows(admin, queue, ids, how, tell)
               : how.ids.empty() ? as_unfinished(ids)
                                 : find_rows(admin, queue, ids);
@@ -170,17 +170,17 @@ expected<std::vector<row_found>>
 cancel(const cancel_options& how, const workspace& work, const reporter& tell) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto& queue = work.queues.front().queue;
   auto ids = how.ids.empty()
                ? find_removable({work, queue, tell}, how.filter, how.actors)
                : admin->parse_ids(queue, ids_given(how.ids))
-                   .map_error(explaining(queue));
+                   .transform_error(explaining(queue));
   return ids.and_then([&](const std::vector<inbox::value>& selected) {
     if (!how.ids.empty())
       warn_of_keys_as_ids(work, *admin, selected);
     return cancel_selected(*admin, queue, selected, how, tell)
-      .map_error(explaining(queue));
+      .transform_error(explaining(queue));
   });
 }
 
@@ -282,13 +282,13 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
                          "an ID is required, or one of --state, --error, "
                          "--key, --unique, --since and --until");
   if (auto ends = check_period_ends(how.filter.search, period_flags); !ends)
-    return tl::unexpected{std::move(ends.error())};
+    return std::unexpected{std::move(ends.error())};
   const auto rows
     = open_workspace(with, {how.queue}).and_then([&](const workspace& work) {
         return cancel(how, work, with.tell);
       });
   if (!rows)
-    return tl::unexpected{rows.error()};
+    return std::unexpected{rows.error()};
   with.options.json ? print_json(how, *rows) : print_text(how, *rows);
   if (const auto gone = std::ranges::count(*rows, "unknown", &row_found::state);
       gone > 0 && how.ids.empty())

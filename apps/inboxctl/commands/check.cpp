@@ -27,7 +27,7 @@ inbox::expected<exit_code> check(const check_options& how,
                                  const surroundings& with) {
   const auto work = open_workspace(with, how.names);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   std::vector<inbox::any::described_table> tables;
   for (const auto& q : work->queues)
     tables.push_back({"[queue." + q.queue.name + "]", q.queue.description});
@@ -36,7 +36,7 @@ inbox::expected<exit_code> check(const check_options& how,
     tables, {how.is_offline ? std::string{} : url, how.saved,
              with.options.url ? nullptr : work->config.database.password});
   if (!wrong)
-    return tl::unexpected{wrong.error()};
+    return std::unexpected{wrong.error()};
   if (with.options.json)
     std::cout << json{{"wrong", *wrong}}.dump() << '\n';
   else

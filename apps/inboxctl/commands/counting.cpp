@@ -54,10 +54,10 @@ void add_rare_column(std::vector<std::vector<std::string>>& lines,
 expected<all_counted> count_all(const workspace& work) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   all_counted all;
   for (const auto& q : work.queues) {
-    auto counts = admin->stats(q.queue).map_error(explaining(q.queue));
+    auto counts = admin->stats(q.queue).transform_error(explaining(q.queue));
     if (!counts) {
       all.failures.push_back(std::move(counts.error()));
       continue;
@@ -77,7 +77,8 @@ expected<all_counted> count_all(const workspace& work) {
   }
   for (const auto& o : work.outboxes) {
     const auto& of = o.records.queue;
-    auto counts = admin->record_stats(of).map_error(explaining(of, "outbox"));
+    auto counts = admin->record_stats(of).transform_error(
+      explaining(of, "outbox"));
     if (counts)
       all.outboxes.push_back({of.name, *counts});
     else

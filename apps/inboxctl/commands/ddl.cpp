@@ -41,7 +41,7 @@ expected<written> write_ddl(const workspace& work,
                                           &inbox::configured_ingest::queue);
   return inbox::admin{work.pool}
     .ddl(of, has_schedule || inbox::is_standard_table(of.description))
-    .map([&](std::string text) {
+    .transform([&](std::string text) {
       if (!is_outbox && ingests > 0)
         text += inbox::detail::ingest_ddl(work.database().speaks(), of);
       return written{of.name, std::move(text), is_outbox};
@@ -54,7 +54,7 @@ expected<std::vector<written>> write_all(const workspace& work,
   expected<void> done;
   const auto add = [&](const inbox::subscription& of, bool is_outbox) {
     if (done)
-      done = write_ddl(work, of, is_outbox).map([&all](written w) {
+      done = write_ddl(work, of, is_outbox).transform([&all](written w) {
         all.push_back(std::move(w));
       });
   };
@@ -62,7 +62,7 @@ expected<std::vector<written>> write_all(const workspace& work,
     add(with_shared_columns(q, work.queues), false);
   for (const auto& o : work.outboxes)
     add(with_relay_order(o, tell), true);
-  return done.map([&all] { return std::move(all); });
+  return done.transform([&all] { return std::move(all); });
 }
 
 void print_json(const std::vector<written>& all) {
@@ -93,7 +93,7 @@ expected<exit_code> ddl(const std::vector<std::string>& names,
                        return write_all(work, with.tell);
                      });
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   with.options.json ? print_json(*all) : print_text(*all);
   return exit_code::success;
 }

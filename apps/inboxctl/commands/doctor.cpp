@@ -83,7 +83,7 @@ public:
   expected<void> add(const inbox::queue_settings& of) {
     return check_description(of.queue, false)
       .and_then([&] { return admin_.doctor(of.queue, options_for(of.queue)); })
-      .map([&](findings found) {
+      .transform([&](findings found) {
         if (inbox::is_healthy(found)) // or they would repeat its errors
           std::ranges::move(start_checks_.check(of), std::back_inserter(found));
         if (!is_locked(found)) {
@@ -120,7 +120,7 @@ public:
       .and_then([&] {
         return admin_.doctor_outbox(with_relay_order(of, tell_), options_);
       })
-      .map([&](findings found) {
+      .transform([&](findings found) {
         if (const auto relay = is_locked(found) ? std::nullopt
                                                 : check_destination(of))
           found.insert(found.begin(), *relay);
@@ -190,7 +190,7 @@ private:
     if (built || to_exit_code(built.error().code()) != exit_code::refused
         || (is_outbox && built.error().code() == inbox::errc::unsupported_form))
       return {};
-    return tl::unexpected{explain(built.error(), queue)};
+    return std::unexpected{explain(built.error(), queue)};
   }
 
   /// Findings about a whole table are shown once, with its first queue.
@@ -225,7 +225,7 @@ expected<std::vector<examined>> examine_all(const workspace& work,
     done = done.and_then([&] { return doctor.add(q); });
   for (const auto& o : work.outboxes)
     done = done.and_then([&] { return doctor.add(o); });
-  return done.map([&] { return std::move(doctor.all); });
+  return done.transform([&] { return std::move(doctor.all); });
 }
 
 bool is_healthy(const std::vector<examined>& all) {
@@ -299,10 +299,10 @@ expected<exit_code> doctor(const std::vector<std::string>& names,
   const auto work = open_workspace(with, names, sections::both,
                                    unnamed_queues::stored_or_default);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto all = examine_all(*work, with);
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   auto admin = admin_of(*work);
   warn_of_unknown_queues(*work, admin);
   const process_report processes{admin, *work};

@@ -114,7 +114,7 @@ expected<void> write_rows(inbox::admin& admin, const inbox::subscription& queue,
   return (total == 1 && !how.has_lines()
             ? write_one()
             : admin.enqueue_streamed(queue, {total, put}, on_ids))
-    .map_error([&](const inbox::failure& why) {
+    .transform_error([&](const inbox::failure& why) {
       const auto error = explain(why, queue);
       return how.has_lines()
                ? with_note(error, state_after(why, lines, jobs, total))
@@ -127,7 +127,7 @@ expected<void> enqueue_payloads(const workspace& work,
                                 const surroundings& with) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto& queue = work.queues.front();
   enqueued_jobs jobs{{.queue = how.queue,
                       .as_json = with.options.json,
@@ -136,12 +136,12 @@ expected<void> enqueue_payloads(const workspace& work,
       !valid)
     return valid;
   return with_payload_type(*admin, queue)
-    .map_error(explaining(queue.queue))
+    .transform_error(explaining(queue.queue))
     .and_then([&](const inbox::subscription& typed) {
       return write_rows(*admin, typed, how, payloads, jobs, with.tell);
     })
     .and_then([&] {
-      return jobs.print().map_error([](const inbox::failure& error) {
+      return jobs.print().transform_error([](const inbox::failure& error) {
         return with_note(error, "All jobs were enqueued");
       });
     });
@@ -151,19 +151,19 @@ expected<exit_code> enqueue(const enqueue_options& how,
                             const surroundings& with) {
   auto work = open_workspace(with, how.waiting.queues_with(how.queue));
   if (!work)
-    return tl::unexpected{std::move(work.error())};
+    return std::unexpected{std::move(work.error())};
   const auto& queue = work->queues.front();
   const bool takes_payload = how.row.payload || how.has_lines()
                              || !how.file.empty();
   if (auto fits = check_roles(queue, how.row, takes_payload); !fits)
-    return tl::unexpected{std::move(fits.error())};
+    return std::unexpected{std::move(fits.error())};
   warn_of_empty_key(*work, how.row.unique);
   inbox::set_json_depth_limit(how.max_depth);
   // No transaction is open yet, so slow input holds no locks.
   auto payloads = read_payloads(source_of(how, queue.queue.description),
                                 with.tell);
   if (!payloads)
-    return tl::unexpected{with_note(payloads.error(), "No job was enqueued")};
+    return std::unexpected{with_note(payloads.error(), "No job was enqueued")};
   if (how.waiting.is_set())
     return enqueue_waiting(*work, how.waiting,
                            {.queue = how.queue,
@@ -172,7 +172,7 @@ expected<exit_code> enqueue(const enqueue_options& how,
                             .count = payloads->size() * how.count},
                            with);
   if (auto done = enqueue_payloads(*work, how, *payloads, with); !done)
-    return tl::unexpected{std::move(done.error())};
+    return std::unexpected{std::move(done.error())};
   if (how.row.group)
     warn_of_stranger(*work, queue.queue.description, *how.row.group);
   return exit_code::success;

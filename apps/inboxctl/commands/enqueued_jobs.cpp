@@ -79,7 +79,7 @@ expected<void> enqueued_jobs::id_list::print_member(const char* name) {
   std::string id;
   for (std::uint64_t i = 0; i < count; ++i) {
     if (const auto read = ids.read_next(id); !read)
-      return tl::unexpected{read.error()};
+      return std::unexpected{read.error()};
     std::cout << (i == 0 ? id : "," + id);
   }
   std::cout << ']';

@@ -64,7 +64,7 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
   const auto work = open_workspace(with, {given.queue});
   auto admin = work.and_then(open_admin);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
   if (given.is_actor && !find_typed_actor(*admin, queue, given.id)
       && admin->find_by_key(queue, given.id))
@@ -79,7 +79,7 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
               {.id = given.is_by_key ? inbox::value{} : inbox::value{given.id},
                .key = given.is_by_key ? std::optional{given.id} : std::nullopt,
                .dry_run = dry_run})
-      .map_error([&](const inbox::failure& why) {
+      .transform_error([&](const inbox::failure& why) {
         return with_key_hint(explain(why, queue), given.id, given.is_by_key);
       });
   };
@@ -90,7 +90,7 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
   return (given.dry_run || !would_ask(given.flags) ? inbox::expected<void>{}
                                                    : erase(true).and_then(ask))
     .and_then([&] { return erase(given.dry_run); })
-    .map([&](const inbox::erase_result& result) {
+    .transform([&](const inbox::erase_result& result) {
       print_erased(given, result, with.options.json);
       return exit_code::success;
     });

@@ -38,7 +38,7 @@ struct ingest_options {
 
 expected<inbox::shared_source> source_of(const configured_ingest& ingest) {
   return inbox::make_source(ingest.from, ingest.source)
-    .map_error([&](const inbox::failure& why) {
+    .transform_error([&](const inbox::failure& why) {
       return inbox::failure{why.code(), ingest.where + ": " + why.message()};
     });
 }
@@ -68,13 +68,13 @@ expected<void> add_ingest_to(serving& run, const workspace& work,
                              const configured_ingest& ingest) {
   const auto from = source_of(ingest);
   if (!from)
-    return tl::unexpected{from.error()};
+    return std::unexpected{from.error()};
   const auto& described = *work.config.find(ingest.queue);
   return run.when_reachable([&] {
     return open_admin(work)
       .and_then(
         [&](inbox::admin admin) { return with_payload_type(admin, described); })
-      .map([&](inbox::subscription queue) {
+      .transform([&](inbox::subscription queue) {
         run.service().ingest(from, std::move(queue), ingest.settings);
         run.announce(fmt::format("copying {} from {} into {}",
                                  ingest.source.topic, (*from)->description(),
@@ -89,20 +89,20 @@ expected<exit_code> run_ingests(const ingest_options& options,
     return pick_ingests(std::move(config), options.names);
   });
   if (!ingests)
-    return tl::unexpected{ingests.error()};
+    return std::unexpected{ingests.error()};
   std::vector<std::string> queues;
   for (const auto& ingest : *ingests)
     queues.push_back(ingest.queue);
   const auto work = open_workspace(with, queues);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   serving run{*work, {.wait = options.wait}, with.tell};
   for (const auto& ingest : *ingests)
     if (const auto added = add_ingest_to(run, *work, ingest); !added)
       return run.not_started(added.error());
   const auto monitor = monitored(run.service(), options.monitor, false);
   if (!monitor)
-    return tl::unexpected{monitor.error()};
+    return std::unexpected{monitor.error()};
   return run.run();
 }
 

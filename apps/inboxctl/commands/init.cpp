@@ -70,7 +70,7 @@ bool is_configured(const std::string& file, const init_options& options) {
               == options.name;
 }
 
-tl::unexpected<inbox::failure> refuse_to_overwrite(const std::string& file) {
+std::unexpected<inbox::failure> refuse_to_overwrite(const std::string& file) {
   return inbox::refuse(
     inbox::errc::invalid_config,
     fmt::format("{} exists with other settings and was left unchanged; add a "
@@ -134,18 +134,18 @@ expected<exit_code> init_standard_table(const init_options& options,
     return refuse_to_overwrite(file);
   const auto settings = find_pool_settings(options.url, file, options.force);
   if (!settings)
-    return tl::unexpected{settings.error()};
+    return std::unexpected{settings.error()};
   const auto pool = inbox::any::pool(options.url, *settings);
   const auto result = inbox::admin{pool}.migrate(options.name);
   if (!result)
-    return tl::unexpected{result.error()};
+    return std::unexpected{result.error()};
   if (auto created = inbox::create_outbox(pool, outbox_beside(options.name));
       !created)
-    return tl::unexpected{created.error()};
+    return std::unexpected{created.error()};
   const auto written = keeps_file
                          ? expected<bool>{false}
                          : configure_standard_table(file, options, *settings);
-  return written.map([&](bool is_new) {
+  return written.transform([&](bool is_new) {
     print_init(options, with.options, *result, is_new);
     return exit_code::success;
   });

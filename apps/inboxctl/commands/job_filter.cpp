@@ -106,7 +106,7 @@ expected<void> visit_matches(const job_finder& finder, job_filter filter,
   do {
     auto page = admin.search(finder.queue, search);
     if (!page)
-      return tl::unexpected{explain(page.error(), finder.queue)};
+      return std::unexpected{explain(page.error(), finder.queue)};
     std::vector<job_summary> jobs;
     for (auto& job : page->jobs)
       if (has_wanted_key(filter, job))
@@ -220,7 +220,7 @@ expected<std::vector<job_summary>> job_finder::first(const job_filter& filter,
     jobs.push_back(std::move(job));
     return jobs.size() < limit;
   };
-  return visit_matches(*this, filter, keep).map([&] {
+  return visit_matches(*this, filter, keep).transform([&] {
     return std::move(jobs);
   });
 }
@@ -232,7 +232,7 @@ job_finder::ids(const job_filter& filter) const {
     found.push_back(std::move(job.id));
     return true;
   };
-  return visit_matches(*this, filter, keep).map([&found] {
+  return visit_matches(*this, filter, keep).transform([&found] {
     std::ranges::sort(found, {}, [](const inbox::value& id) {
       const auto number = id.view().as_integer();
       return std::pair{number.value_or(0), number ? "" : id_text(id)};

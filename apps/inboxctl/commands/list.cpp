@@ -217,7 +217,7 @@ list_by_state(inbox::admin& admin, const inbox::subscription& queue,
   if (page)
     return std::move(page->jobs);
   const auto& why = page.error();
-  return tl::unexpected{
+  return std::unexpected{
     why.code() == inbox::errc::declaration ? why : explain(why, queue)};
 }
 
@@ -225,13 +225,13 @@ expected<exit_code> list(const list_options& how, const surroundings& with) {
   const auto work = open_workspace(with, {how.queue});
   auto admin = work.and_then(open_admin);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto& queue = work->queues.front().queue;
   const job_finder finder{*work, queue, with.tell};
   auto jobs = how.filter.needs_search() ? finder.first(how.filter, how.limit)
                                         : list_by_state(*admin, queue, how);
   if (!jobs)
-    return tl::unexpected{jobs.error()};
+    return std::unexpected{jobs.error()};
   const bool has_errors = queue.description.has(inbox::column_role::last_error);
   const auto statuses = statuses_of(*work, *jobs);
   if (how.filter.state == "delayed") // Idle actors come last.

@@ -48,7 +48,7 @@ inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
                                                bool as_json) {
   const auto actors = admin.describe_actors(queue, {&id, 1});
   if (!actors)
-    return tl::unexpected{actors.error()};
+    return std::unexpected{actors.error()};
   if (actors->empty())
     return inbox::refuse(inbox::errc::no_such_job,
                          "job " + id_text(id) + " is no durable actor");
@@ -56,7 +56,7 @@ inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
   return (given.aside.reason == inbox::set_aside_options{}.reason
             ? admin.set_hanging_aside(queue, key)
             : admin.set_hanging_aside(queue, key, given.aside.reason))
-    .map([&](const inbox::hanging_message& message) {
+    .transform([&](const inbox::hanging_message& message) {
       if (as_json)
         return document({{"result", "set_aside"},
                          {"actor", message.key},
@@ -109,18 +109,19 @@ inbox::expected<std::string> apply_to_mail(const workspace& work,
     return set_hanging_aside(admin, queue, id, given, as_json);
   if (given.aside.number || given.aside.step)
     return admin.set_aside(queue, id, given.aside)
-      .map(report("set_aside", given.aside.number.value_or(0) < 0
-                                 ? "set the message aside; the tick of a "
-                                   "repeating timer waits for an hour instead\n"
-                                 : "set the message aside\n"));
+      .transform(
+        report("set_aside", given.aside.number.value_or(0) < 0
+                              ? "set the message aside; the tick of a "
+                                "repeating timer waits for an hour instead\n"
+                              : "set the message aside\n"));
   if (given.resend)
     return admin.resend_message(queue, id, *given.resend, given.topic)
-      .map(report("resent", "sent the message again\n"));
+      .transform(report("resent", "sent the message again\n"));
   if (given.discard)
     return admin.discard_message(queue, id, *given.discard)
-      .map(report("discarded", "discarded the message\n"));
+      .transform(report("discarded", "discarded the message\n"));
   return admin.mail(queue, id, given.listing)
-    .map([&](const inbox::mail_page& page) {
+    .transform([&](const inbox::mail_page& page) {
       if (page.messages.empty()) // messages can outlive all jobs of a queue
         warn_of_unknown_queues(work, admin);
       return as_json ? document(mail_json(page)) : mail_text(page);
@@ -144,7 +145,7 @@ inbox::expected<inbox::value> find_mail_owner(inbox::admin& admin,
     queue, {},
     {.limit = 1000, .after = std::max<std::int64_t>(*number, 1) - 1});
   if (!page)
-    return tl::unexpected{explain(page.error(), queue)};
+    return std::unexpected{explain(page.error(), queue)};
   for (const auto& message : page->messages)
     if (message.number == number && message.actor_key == given.id)
       return inbox::value{message.job};
@@ -191,29 +192,30 @@ inbox::expected<exit_code> run_mail(const mail_arguments& given,
                                     const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto admin = admin_of(*work);
   if (given.resends_all)
     return admin
       .resend_messages(queue, given.listing.error,
                        {.dry_run = given.dry_run, .with_told = given.with_told})
-      .map_error(explaining(queue))
-      .map([&](const inbox::change_result& result) {
+      .transform_error(explaining(queue))
+      .transform([&](const inbox::change_result& result) {
         return print_resent(result, given.dry_run, with);
       });
   return find_mail_owner(admin, queue, given)
     .and_then([&](const inbox::value& job) {
       return apply_to_mail(*work, admin, job, given, with.options.json)
-        .map_error([&](const inbox::failure& why) {
+        .transform_error([&](const inbox::failure& why) {
           return with_key_hint(explain(why, queue), given.id.value_or(""),
                                given.is_by_key || given.is_actor);
         });
     })
-    .or_else([&](const inbox::failure& error) {
+    .transform_error([&](inbox::failure error) {
       warn_of_unknown_queues(*work, admin, error);
+      return error;
     })
-    .map([](const std::string& output) {
+    .transform([](const std::string& output) {
       std::cout << output;
       return exit_code::success;
     });

@@ -110,7 +110,7 @@ expected<exit_code> redrive(const redrive_line& line,
       const auto& queue = work.queues.front().queue;
       if (line.ids.empty() && !line.with_others)
         if (const auto own = check_dead_are_own(work, queue); !own)
-          return tl::unexpected{own.error()};
+          return std::unexpected{own.error()};
       if (line.to)
         warn_of_stranger(work, queue.description, *line.to);
       const bool searches = line.filter.needs_search();
@@ -118,11 +118,11 @@ expected<exit_code> redrive(const redrive_line& line,
       const auto ids = searches ? find_redrivable(finder, line)
                                 : ids_given(line.ids);
       if (!ids)
-        return tl::unexpected{ids.error()};
+        return std::unexpected{ids.error()};
       if (!line.dry_run && line.to && *line.to != queue.group())
         if (auto agreed = confirm_move(work, *ids, line.actors, with.tell);
             !agreed)
-          return tl::unexpected{std::move(agreed.error())};
+          return std::unexpected{std::move(agreed.error())};
       const auto run = [&](inbox::admin& admin, inbox::change_options options) {
         options.with_actors = line.actors.with_actors;
         options.with_told = line.with_told;
@@ -205,11 +205,11 @@ expected<exit_code> move(const move_line& line, const surroundings& with) {
       const job_finder finder{work, from, with.tell};
       const auto ids = searches ? finder.ids(line.filter) : ids_given(line.ids);
       if (!ids)
-        return tl::unexpected{ids.error()};
+        return std::unexpected{ids.error()};
       if (!line.dry_run && !line.group)
         if (auto agreed = confirm_move(work, *ids, line.actors, with.tell);
             !agreed)
-          return tl::unexpected{std::move(agreed.error())};
+          return std::unexpected{std::move(agreed.error())};
       const auto run = [&](inbox::admin& admin, inbox::change_options options) {
         options.with_actors = line.actors.with_actors;
         return admin.move(

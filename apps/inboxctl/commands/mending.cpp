@@ -63,18 +63,19 @@ expected<std::uint64_t> count(const row_change& how, inbox::admin& admin,
                               const reporter& tell) {
   if (how.deletes)
     return 0;
-  return how.run(admin, {.dry_run = true}).map([&](const change_result& all) {
-    if (!how.warning.empty())
-      tell.say(how.warning + ": " + amount(all.rows, how));
-    return all.rows;
-  });
+  return how.run(admin, {.dry_run = true})
+    .transform([&](const change_result& all) {
+      if (!how.warning.empty())
+        tell.say(how.warning + ": " + amount(all.rows, how));
+      return all.rows;
+    });
 }
 
 expected<change_result> change_all(const row_change& how, inbox::admin& admin,
                                    const reporter& tell) {
   const auto total = count(how, admin, tell);
   if (!total)
-    return tl::unexpected{total.error()};
+    return std::unexpected{total.error()};
   progress shown{tell, how.row + "s", *total};
   return how.run(admin, {.progress = [&shown](std::uint64_t rows) {
                    shown.at(rows);
@@ -135,12 +136,12 @@ expected<change_result> change_rows(const row_change& how,
                                     const reporter& tell) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   auto done = (how.matches ? change_matches(how, *admin, which.dry_run, tell)
                : which.dry_run || !which.ids.empty()
                  ? how.run(*admin, {.dry_run = which.dry_run})
                  : change_all(how, *admin, tell))
-                .map_error(explaining(how.of, how.section));
+                .transform_error(explaining(how.of, how.section));
   if (!done)
     return done;
   if (done->why)
@@ -182,7 +183,7 @@ exit_code code_of(const change_result& done) {
 expected<exit_code> mend(const row_change& how, const rows_named& which,
                          const workspace& work, const surroundings& with) {
   return change_rows(how, which, work, with.tell)
-    .map([&](const change_result& done) {
+    .transform([&](const change_result& done) {
       std::cout << (with.options.json
                       ? document(to_json(how, done, which.dry_run))
                       : in_words(how, done, which.dry_run));

@@ -77,7 +77,7 @@ inbox::expected<exit_code> metrics(const std::vector<std::string>& names,
                                    unnamed_queues::stored);
   auto all = work.and_then(count_all);
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   std::vector<inbox::queue_rows> queues;
   for (const auto& c : all->queues)
     queues.push_back(rows_of(c));

@@ -85,20 +85,20 @@ inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
     const auto table = config.standard->queue.description.name().qualified();
     const auto result = admin().migrate(table);
     if (!result)
-      return tl::unexpected{result.error()};
+      return std::unexpected{result.error()};
     report = migration_json(table, *result);
     lines = migration_line(table, *result);
   }
   for (const auto& table : other_standard_tables(config)) {
     const auto result = admin().migrate(table);
     if (!result)
-      return tl::unexpected{result.error()};
+      return std::unexpected{result.error()};
     report["other_tables"].push_back(migration_json(table, *result));
     lines += migration_line(table, *result);
   }
   for (const auto& [table, outbox] : standard_outboxes(config)) {
     if (const auto created = admin().create_tables(outbox); !created)
-      return tl::unexpected{created.error()};
+      return std::unexpected{created.error()};
     report["outbox_tables"].push_back(table);
     lines += outbox_table_line(table);
   }
@@ -116,7 +116,7 @@ inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
   }
   const auto indexes = migrate_queues(config, **database.to, with.tell);
   if (!indexes)
-    return tl::unexpected{indexes.error()};
+    return std::unexpected{indexes.error()};
   for (const auto& index : *indexes)
     report_index(index, report, lines);
   std::cout << (with.options.json ? document(report) : lines);
@@ -126,10 +126,10 @@ inbox::expected<exit_code> migrate_tables(const inbox::configuration& config,
 inbox::expected<exit_code> migrate_standard_table(const surroundings& with) {
   const auto config = read_config(with);
   if (!config)
-    return tl::unexpected{config.error()};
+    return std::unexpected{config.error()};
   const auto database = find_database(*config, with);
   if (!database)
-    return tl::unexpected{database.error()};
+    return std::unexpected{database.error()};
   const bool has_tables = inbox::schema_source::of(**database->to)
                           && (!config->queues.empty()
                               || !config->outboxes.empty());

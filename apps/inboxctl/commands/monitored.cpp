@@ -21,7 +21,7 @@ expected<std::shared_ptr<void>> monitored(const inbox::service& of,
     .and_then([&](const listening_address& here) {
       return inbox::monitor::open(of, {here.host, here.port, counts_rows});
     })
-    .map([](inbox::monitor made) -> std::shared_ptr<void> {
+    .transform([](inbox::monitor made) -> std::shared_ptr<void> {
       return std::make_shared<inbox::monitor>(std::move(made));
     });
 }

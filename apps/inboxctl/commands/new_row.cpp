@@ -108,7 +108,7 @@ expected<void> check_roles(const inbox::queue_settings& queue,
                            const row_options& how, bool takes_payload) {
   for (const auto& option : given_options(how, takes_payload))
     if (option.is_given && !has_place(queue.queue.description, option.role))
-      return tl::make_unexpected(
+      return std::unexpected(
         inbox::failure{
           errc::missing_role,
           std::string{option.name} + " needs a column for the role "
@@ -119,7 +119,7 @@ expected<void> check_roles(const inbox::queue_settings& queue,
           .in_subscription(queue.queue.name)
           .on_table(queue.queue.description.name().qualified()));
   if (auto headers = read_headers(how.headers); !headers)
-    return tl::unexpected{std::move(headers.error())};
+    return std::unexpected{std::move(headers.error())};
   return {};
 }
 
@@ -151,16 +151,17 @@ with_payload_type(inbox::admin& admin, const inbox::queue_settings& queue) {
     return typed;
   const auto found = admin.columns(typed);
   if (!found)
-    return tl::unexpected{found.error()};
+    return std::unexpected{found.error()};
   auto spec = queue.declared;
   for (auto& c : spec.columns)
     for (const auto& there : *found)
       if (is_typed(c) && there.name == c.name)
         c.type = there.type;
-  return inbox::table::make(std::move(spec)).map([&typed](inbox::table t) {
-    typed.description = std::move(t);
-    return std::move(typed);
-  });
+  return inbox::table::make(std::move(spec))
+    .transform([&typed](inbox::table t) {
+      typed.description = std::move(t);
+      return std::move(typed);
+    });
 }
 
 } // namespace inboxctl

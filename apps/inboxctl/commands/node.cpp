@@ -42,10 +42,10 @@ read_node_queues(const node_options& options, const surroundings& with) {
                   ? inbox::parse_configuration("[standard_table]", "--exec")
                   : read_config(with);
   if (!config)
-    return tl::unexpected{std::move(config.error())};
+    return std::unexpected{std::move(config.error())};
   for (const auto& name : options.queues)
     if (auto declared = config->declare(name); !declared)
-      return tl::unexpected{std::move(declared.error())};
+      return std::unexpected{std::move(declared.error())};
   std::erase_if(config->queues, [&names = options.queues](const auto& queue) {
     return !names.empty()
            && std::ranges::find(names, queue.queue.name) == names.end();
@@ -80,14 +80,14 @@ inbox::expected<void> add_node_handler(inbox::worker_node& node,
                                        const handler_environment& environment) {
   auto handler = make_handler(served, environment);
   if (!handler)
-    return tl::unexpected{std::move(handler.error())};
+    return std::unexpected{std::move(handler.error())};
   const auto& name = served.queue.name;
   if (auto* function = std::get_if<inbox::handler>(&*handler))
     node.serve(name, std::move(*function));
   else if (auto* async = std::get_if<shared_async_handler>(&*handler))
     node.serve_async(name, std::move(*async));
   else
-    return tl::unexpected{
+    return std::unexpected{
       inbox::failure{inbox::errc::invalid_setting,
                      "a worker node takes no batches; remove batch, or use a "
                      "long-running program"}
@@ -108,7 +108,7 @@ inbox::expected<exit_code> work_until_signal(inbox::worker_node& node,
     signalled.release();
   }};
   if (auto started = node.start(); !started)
-    return tl::unexpected{std::move(started.error())};
+    return std::unexpected{std::move(started.error())};
   while (!signalled.try_acquire_for(std::chrono::milliseconds{200}))
     collect_orphans();
   tell.log({.level = inbox::log_level::info,
@@ -124,13 +124,13 @@ inbox::expected<exit_code> run_node(const node_options& options,
                                     const surroundings& with) {
   auto queues = read_node_queues(options, with);
   if (!queues)
-    return tl::unexpected{queues.error()};
+    return std::unexpected{queues.error()};
   auto access = read_node_access(options.access);
   if (!access)
-    return tl::unexpected{std::move(access.error())};
+    return std::unexpected{std::move(access.error())};
   const auto spawns = make_spawner();
   if (!spawns)
-    return tl::unexpected{spawns.error()};
+    return std::unexpected{spawns.error()};
   std::stop_source stopping;
   const handler_environment environment{.spawns = *spawns,
                                         .log = with.tell.sink(),
@@ -145,7 +145,7 @@ inbox::expected<exit_code> run_node(const node_options& options,
   inbox::worker_node node{std::move(settings)};
   for (const auto& served : *queues)
     if (auto added = add_node_handler(node, served, environment); !added)
-      return tl::unexpected{std::move(added.error())};
+      return std::unexpected{std::move(added.error())};
   return work_until_signal(node, stopping, with.tell);
 }
 

@@ -97,7 +97,7 @@ std::string with_option_names(std::string text) {
 
 inbox::expected<inbox::node_access>
 read_node_access(const node_access_options& options) {
-  return read_secret(options).map([&options](std::string secret) {
+  return read_secret(options).transform([&options](std::string secret) {
     inbox::node_access access{.secret = std::move(secret)};
     if (options.certificate)
       access.tls = inbox::tls_files{.certificate = *options.certificate,
@@ -112,10 +112,10 @@ open_node_port(const std::string& address, const node_access_options& options,
                const reporter& tell) {
   const auto here = read_address("--nodes", address);
   if (!here)
-    return tl::unexpected{here.error()};
+    return std::unexpected{here.error()};
   auto access = read_node_access(options);
   if (!access)
-    return tl::unexpected{std::move(access.error())};
+    return std::unexpected{std::move(access.error())};
   const auto port = inbox::node_port::open(
     {.port = here->port,
      .address = here->host,

@@ -74,13 +74,13 @@ expected<std::vector<named_record>> read_records(const records_listed& how,
                                                  const workspace& work) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   std::vector<named_record> all;
   for (const auto& o : work.outboxes) {
     const auto& of = o.records.queue;
     auto page = admin->list_records(of, {how.all, how.limit});
     if (!page)
-      return tl::unexpected{explain(page.error(), of, "outbox")};
+      return std::unexpected{explain(page.error(), of, "outbox")};
     for (auto& r : page->records)
       all.push_back({of.name, std::move(r)});
   }
@@ -94,7 +94,7 @@ expected<exit_code> list_records(const records_listed& how,
                        return read_records(how, w);
                      });
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   auto records = json::array();
   for (const auto& r : *all)
     records.push_back(record_json(r));
@@ -108,10 +108,10 @@ expected<named_record> read_record(const record_shown& which,
   const auto& of = work.outboxes.front().records.queue;
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   auto found = admin->show_record(of, which.id);
   if (!found)
-    return tl::unexpected{explain(found.error(), of, "outbox")};
+    return std::unexpected{explain(found.error(), of, "outbox")};
   if (!*found)
     return inbox::refuse(inbox::errc::statement, "no record of \"" + of.name
                                                    + "\" has the id "
@@ -154,7 +154,7 @@ expected<exit_code> show_record(const record_shown& which,
                          return read_record(which, w);
                        });
   if (!found)
-    return tl::unexpected{found.error()};
+    return std::unexpected{found.error()};
   with.options.json ? print_json(*found) : print_text(*found);
   return exit_code::success;
 }

@@ -41,7 +41,7 @@ make_outbox_sink(const inbox::record_settings& outbox) {
   if (outbox.relay.timeout > inbox::duration::zero())
     settings.timeout = outbox.relay.timeout.value_or(settings.timeout);
   return inbox::make_sink(outbox.relay.url, settings)
-    .map_error([&outbox](const inbox::failure& why) {
+    .transform_error([&outbox](const inbox::failure& why) {
       return inbox::failure{
         why.code(), fmt::format("{}: [outbox.{}] {}", outbox.records.where,
                                 outbox.records.queue.name, why.message())};

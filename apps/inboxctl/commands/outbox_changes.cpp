@@ -29,7 +29,7 @@ change(const records_named& which, change_by call, const surroundings& with) {
   return work.and_then(open_admin).and_then([&](inbox::admin admin) {
     const auto& of = work->outboxes.front().records.queue;
     return (admin.*call)(of, ids_given(which.ids))
-      .map_error(explaining(of, "outbox"));
+      .transform_error(explaining(of, "outbox"));
   });
 }
 
@@ -50,7 +50,7 @@ expected<exit_code> drop_records(const records_named& which,
                                  const surroundings& with) {
   const auto done = change(which, &inbox::admin::drop_records, with);
   if (!done)
-    return tl::unexpected{done.error()};
+    return std::unexpected{done.error()};
   const auto not_waiting = done->kept - done->rejected.size()
                            + done->missing.size();
   return print_change(*done,
@@ -67,7 +67,7 @@ expected<exit_code> resend_records(const records_named& which,
                                    const surroundings& with) {
   const auto done = change(which, &inbox::admin::resend_records, with);
   if (!done)
-    return tl::unexpected{done.error()};
+    return std::unexpected{done.error()};
   return print_change(*done,
                       {{"name", which.name},
                        {"resent", done->rows},

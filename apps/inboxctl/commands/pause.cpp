@@ -39,7 +39,7 @@ struct steered {
 expected<bool> steer(const pause_options& how, inbox::admin& admin,
                      const inbox::subscription& queue) {
   if (how.dry_run)
-    return admin.paused_since(queue).map(
+    return admin.paused_since(queue).transform(
       [&](const auto& since) { return since.has_value() != how.pauses; });
   return how.pauses ? admin.pause(queue, who_asks()) : admin.resume(queue);
 }
@@ -48,12 +48,12 @@ expected<std::vector<steered>> steer_all(const pause_options& how,
                                          const workspace& work) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   std::vector<steered> all;
   for (const auto& q : work.queues) {
     const auto changed = steer(how, *admin, q.queue);
     if (!changed)
-      return tl::unexpected{explain(changed.error(), q.queue)};
+      return std::unexpected{explain(changed.error(), q.queue)};
     all.push_back({q.queue.name, *changed});
   }
   return all;
@@ -83,7 +83,7 @@ expected<exit_code> run(const pause_options& how, const surroundings& with) {
         return steer_all(how, work);
       });
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   with.options.json ? print_json(how, *all) : print_text(how, *all);
   return exit_code::success;
 }

@@ -64,18 +64,18 @@ expected<exit_code> prune(const prune_line& line, const surroundings& with) {
   auto work = open_workspace(with, line.names,
                              line.dead ? sections::queues : sections::both);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   if (line.dead && !line.with_others)
     for (const auto& q : work->queues)
       if (const auto own = check_dead_are_own(*work, q.queue); !own)
-        return tl::unexpected{own.error()};
+        return std::unexpected{own.error()};
   auto ended = exit_code::success;
   auto told = json::array();
   for (const auto& one : prunings(line, *work)) {
     const auto done = change_rows(
       one, {.queue = one.of.name, .dry_run = line.dry_run}, *work, with.tell);
     if (!done)
-      return tl::unexpected{done.error()};
+      return std::unexpected{done.error()};
     work->undeclared_names.clear(); // one warning is enough
     ended = std::max(ended, code_of(*done));
     told.push_back(to_json(one, *done, line.dry_run));

@@ -78,7 +78,7 @@ expected<void> prune_records(inbox::admin admin,
       return std::chrono::steady_clock::now() < until;
     }});
   if (!done || done->why)
-    return tl::unexpected{done ? *done->why : done.error()};
+    return std::unexpected{done ? *done->why : done.error()};
   return {};
 }
 
@@ -90,7 +90,7 @@ pruning(const workspace& work) {
   for (const auto& o : work.outboxes) {
     const auto& table = o.records.queue.description;
     if (auto valid = work.database().speaks().records(table); !valid)
-      return tl::unexpected{std::move(valid.error())};
+      return std::unexpected{std::move(valid.error())};
     if (o.keep)
       prune = [&work, &o, earlier = prune](inbox::connection& on) {
         return (earlier ? earlier(on) : expected<void>{}).and_then([&] {
@@ -113,27 +113,27 @@ expected<exit_code> relay(const relay_options& how, const surroundings& with) {
   release_large_buffers();
   auto work = open_workspace(with, how.names, sections::outboxes);
   if (!work)
-    return tl::unexpected{std::move(work.error())};
+    return std::unexpected{std::move(work.error())};
   if (how.broker)
     if (auto redirected = redirect_outboxes(*work, *how.broker); !redirected)
-      return tl::unexpected{std::move(redirected.error())};
+      return std::unexpected{std::move(redirected.error())};
   for (const auto& o : work->outboxes)
     if (auto good = check_outbox(*work, o, with.tell); !good)
-      return tl::unexpected{std::move(good.error())};
+      return std::unexpected{std::move(good.error())};
   work->pool.size = std::max(work->pool.size, relay_connections(*work));
   auto chore = pruning(*work);
   if (!chore)
-    return tl::unexpected{std::move(chore.error())};
+    return std::unexpected{std::move(chore.error())};
   serving run{*work, {how.until_empty, how.wait, std::move(*chore)}, with.tell};
   relaying all{*work, run, with.tell};
   for (const auto& o : work->outboxes)
     if (auto added = run.when_reachable([&] { return all.add(o); }); !added)
       return is_outage(added.error())
                ? run.not_started(added.error())
-               : tl::unexpected{std::move(added.error())};
+               : std::unexpected{std::move(added.error())};
   const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);
   if (!seen)
-    return tl::unexpected{seen.error()};
+    return std::unexpected{seen.error()};
   auto ended = run.run();
   if (ended && how.until_empty)
     all.tell_of_failed();

@@ -30,7 +30,7 @@ expected<void> check_form(const inbox::dialect& speaks,
   if (built)
     return {};
   if (built.error().code() != errc::unsupported_form)
-    return tl::unexpected{built.error()};
+    return std::unexpected{built.error()};
   return refused_outbox(
     of,
     fmt::format("relay holds a record while it sends it, and {} has no row "
@@ -97,8 +97,7 @@ expected<void> check_program(const workspace& work, const record_settings& of) {
   if (found)
     return {};
   auto why = found.error();
-  return tl::make_unexpected(
-    std::move(why).in_subscription(of.records.queue.name));
+  return std::unexpected(std::move(why).in_subscription(of.records.queue.name));
 }
 
 } // namespace
@@ -122,7 +121,7 @@ expected<void> check_outbox(const workspace& work, const record_settings& of,
     .and_then([&] { return check_form(work.database().speaks(), of); })
     .and_then([&] {
       if (!of.relay.url.empty())
-        return make_outbox_sink(of).map([](const inbox::shared_sink&) {});
+        return make_outbox_sink(of).transform([](const inbox::shared_sink&) {});
       return of.records.exec.empty() ? check_route(work, of)
                                      : check_program(work, of);
     });

@@ -47,7 +47,7 @@ inbox::handler sent_again(inbox::handler by, inbox::duration after) {
 expected<inbox::header_map> program_headers(const inbox::delivery& record,
                                             const inbox::outbox_settings& how) {
   return inbox::actors::relayed_message(record, how)
-    .map([&record](inbox::outgoing message) {
+    .transform([&record](inbox::outgoing message) {
       if (message.partition_key)
         message.headers[std::string{inbox::message_key_header}]
           = *message.partition_key;
@@ -98,7 +98,7 @@ void relaying::serve(const inbox::subscription& queue, Handler by,
   serving::look has_work;
   if (!queue.description.has(column_role::retry_after))
     has_work = [&pool = work_.pool, queue, left](inbox::connection& on) {
-      return inbox::admin{pool, on}.record_stats(queue).map(
+      return inbox::admin{pool, on}.record_stats(queue).transform(
         [&](const inbox::record_counts& seen) {
           return seen.waiting > left->size();
         });
@@ -111,12 +111,12 @@ void relaying::serve(const inbox::subscription& queue, Handler by,
 expected<void> relaying::add_program(const record_settings& of) {
   auto found = find_program(of.records.exec, work_.config.folder());
   if (!found)
-    return tl::make_unexpected(
+    return std::unexpected(
       std::move(found.error()).in_subscription(of.records.queue.name));
   if (!spawns_) {
     auto made = make_spawner();
     if (!made)
-      return tl::unexpected{std::move(made.error())};
+      return std::unexpected{std::move(made.error())};
     spawns_ = std::move(*made);
   }
   const auto how = relay_settings(of, tell_);
@@ -148,7 +148,7 @@ expected<void> relaying::add_route(const record_settings& of) {
   auto admin = admin_of(work_);
   const auto typed = with_payload_type(admin, to);
   if (!typed)
-    return tl::unexpected{explain(typed.error(), to.queue)};
+    return std::unexpected{explain(typed.error(), to.queue)};
   run_.service().route(name, typed->description);
   serve_batches(of, relay_settings(of, tell_));
   return {};
@@ -160,7 +160,7 @@ expected<void> relaying::add_broker(const record_settings& of) {
   if (!sink) {
     auto made = make_outbox_sink(of);
     if (!made)
-      return tl::unexpected{std::move(made.error())};
+      return std::unexpected{std::move(made.error())};
     sink = std::move(*made);
   }
   how.sink = sink;

@@ -106,13 +106,13 @@ expected<exit_code> run_result(const result_options& options,
                                const surroundings& with) {
   const auto work = open_workspace(with, {options.queue});
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   auto admin = admin_of(*work);
   if (const auto connected = admin.connect(); !connected)
-    return tl::unexpected{connected.error()};
+    return std::unexpected{connected.error()};
   const auto& queue = work->queues.front().queue;
   return admin.parse_ids(queue, ids_given({options.id}))
-    .map_error(explaining(queue))
+    .transform_error(explaining(queue))
     .and_then([&](const std::vector<inbox::value>& ids) {
       return print_result(*work, admin, queue, ids.front(), options.request,
                           with);
@@ -148,7 +148,7 @@ expected<exit_code> print_result(const workspace& work, inbox::admin& admin,
   });
   if (!children) {
     warn_of_unknown_queues(work, admin, children.error());
-    return tl::unexpected{explain(children.error(), queue)};
+    return std::unexpected{explain(children.error(), queue)};
   }
   const auto wait = job->has_ended() ? std::nullopt
                                      : read_status(work, admin, queue, id).wait;

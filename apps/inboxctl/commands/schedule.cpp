@@ -27,13 +27,13 @@ struct slots {
 expected<std::vector<slots>> read_all(const workspace& work) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   std::vector<slots> all;
   for (const auto& s : work.schedules) {
     const auto& queue = work.config.find(s.message.name)->queue;
     const auto read = admin->schedule(queue, s.how.name, s.at);
     if (!read)
-      return tl::unexpected{explain(read.error(), queue)};
+      return std::unexpected{explain(read.error(), queue)};
     all.push_back({&s, read->last, read->next});
   }
   return all;
@@ -69,10 +69,10 @@ expected<exit_code> schedule(const std::vector<std::string>& names,
                              const surroundings& with) {
   const auto work = open_workspace(with, names);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto all = read_all(*work);
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   with.options.json ? print_json(*all) : print_text(*all);
   return exit_code::success;
 }

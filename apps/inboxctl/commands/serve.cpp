@@ -94,7 +94,7 @@ expected<void> serve_here(const std::vector<served_queue>& queues,
   for (const auto& q : queues) {
     auto handler = make_handler(q, environment);
     if (!handler)
-      return tl::unexpected{std::move(handler.error())};
+      return std::unexpected{std::move(handler.error())};
     add(q, handlers.emplace_back(std::move(*handler)), run);
   }
   return {};
@@ -104,7 +104,7 @@ expected<void> serve_on_nodes(const std::vector<served_queue>& queues,
                               const serve_options& how, serving& run,
                               const reporter& tell) {
   return open_node_port(*how.nodes, how.access, tell)
-    .map([&](const inbox::remote_workers& nodes) {
+    .transform([&](const inbox::remote_workers& nodes) {
       for (const auto& q : queues)
         run.add(q.queue, nodes,
                 fmt::format("serving {} ({}, on worker nodes)", q.queue.name,
@@ -129,7 +129,7 @@ expected<void> add_schedules(const workspace& work, serving& run) {
       auto admin = admin_of(work);
       auto done = run.when_reachable([&] {
         return with_payload_type(admin, target)
-          .map([&](const inbox::subscription& typed) {
+          .transform([&](const inbox::subscription& typed) {
             run.service().route(message.name, typed.description);
           });
       });
@@ -151,16 +151,16 @@ expected<exit_code> serve(const serve_options& how, const surroundings& with) {
                          "--long-running and --workers to inboxctl node");
   auto work = open_workspace(with, how.queues);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   if (how.queues.empty() && !how.nodes && !how.instead.exec)
     skip_queues_without_handler(work->queues, !work->schedules.empty(),
                                 with.tell);
   auto queues = prepare_queues(*work, how.instead);
   if (!queues)
-    return tl::unexpected{std::move(queues.error())};
+    return std::unexpected{std::move(queues.error())};
   const auto spawns = make_spawner();
   if (!spawns)
-    return tl::unexpected{spawns.error()};
+    return std::unexpected{spawns.error()};
   if (!how.nodes)
     take_node_secret();
   std::vector<queue_handler> handlers;
@@ -173,12 +173,12 @@ expected<exit_code> serve(const serve_options& how, const surroundings& with) {
                                     {*spawns, with.tell.sink(), run.stopping()},
                                     run, handlers);
   if (!added)
-    return tl::unexpected{added.error()};
+    return std::unexpected{added.error()};
   if (const auto scheduled = add_schedules(*work, run); !scheduled)
     return run.not_started(scheduled.error());
   const auto seen = monitored(run.service(), how.monitor, !how.leaves_counting);
   if (!seen)
-    return tl::unexpected{seen.error()};
+    return std::unexpected{seen.error()};
   return run.run();
 }
 

@@ -22,7 +22,7 @@ auto too_many_workers(const inbox::subscription& queue) {
                      "workers is " + std::to_string(queue.settings.workers)
                        + "; it is " + std::to_string(most_workers)
                        + " at most"};
-  return tl::make_unexpected(std::move(why).in_subscription(queue.name));
+  return std::unexpected(std::move(why).in_subscription(queue.name));
 }
 
 expected<inbox::subscription> read_whole(inbox::admin& admin,
@@ -54,7 +54,7 @@ expected<served_queue> prepare(const inbox::queue_settings& from,
                             || (from.long_running
                                 && (!instead.exec || from.exec.empty()));
   if (long_running && queue.settings.batch > 1)
-    return tl::make_unexpected(
+    return std::unexpected(
       inbox::failure{errc::invalid_setting,
                      "a long-running program takes no batches; remove batch, "
                      "and set workers to the number of jobs in flight"}
@@ -63,7 +63,7 @@ expected<served_queue> prepare(const inbox::queue_settings& from,
   auto found = instead.exec ? find_program(*instead.exec, fs::current_path())
                             : find_program(from.exec, folder);
   if (!found)
-    return tl::make_unexpected(
+    return std::unexpected(
       std::move(found.error()).in_subscription(queue.name));
   found->max_output_size = instead.max_output_size;
   return served_queue{std::move(queue), std::move(*found), long_running};
@@ -118,7 +118,7 @@ prepare_queues(const std::vector<inbox::queue_settings>& queues,
   for (const auto& q : queues) {
     auto ready = prepare(q, folder, instead);
     if (!ready)
-      return tl::unexpected{std::move(ready.error())};
+      return std::unexpected{std::move(ready.error())};
     all.push_back(std::move(*ready));
   }
   return all;
@@ -143,7 +143,8 @@ expected<queue_handler> make_handler(const served_queue& served,
   const auto& settings = served.queue.settings;
   if (!served.endpoint.url.empty())
     return http_handler(served.endpoint, served.queue, log)
-      .map([](inbox::handler made) { return queue_handler{std::move(made)}; });
+      .transform(
+        [](inbox::handler made) { return queue_handler{std::move(made)}; });
   if (served.long_running)
     return long_running_handler({.executable = served.handles,
                                  .queue = served.queue.name,
@@ -151,7 +152,7 @@ expected<queue_handler> make_handler(const served_queue& served,
                                  .spawns = spawns,
                                  .log = log},
                                 stopping)
-      .map([](shared_async_handler made) { return queue_handler{made}; });
+      .transform([](shared_async_handler made) { return queue_handler{made}; });
   if (settings.batch > 1)
     return queue_handler{
       program_batch_handler(served.handles, spawns, log, stopping)};
@@ -168,13 +169,13 @@ expected<void> read_tables(const workspace& work,
                            std::vector<served_queue>& queues) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   for (std::size_t at = 0; at < queues.size(); ++at) {
     const auto& settings = work.queues[at];
     auto full = settings.all_columns ? read_whole(*admin, settings)
                                      : with_payload_type(*admin, settings);
     if (!full)
-      return tl::make_unexpected(
+      return std::unexpected(
         std::move(full.error()).in_subscription(settings.queue.name));
     queues[at].queue.description = std::move(full->description);
   }
@@ -184,16 +185,16 @@ expected<void> read_tables(const workspace& work,
 expected<void> check_helpers() {
   return find_helper(launch_program)
     .and_then([](const auto&) { return find_helper(guard_program); })
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 expected<std::shared_ptr<spawner>> make_spawner() {
   const auto launcher = find_helper(launch_program);
   if (!launcher)
-    return tl::unexpected{launcher.error()};
+    return std::unexpected{launcher.error()};
   return find_helper(guard_program)
     .and_then(guard::start)
-    .map([&](guard guards) {
+    .transform([&](guard guards) {
       return std::make_shared<spawner>(*launcher, std::move(guards));
     });
 }

@@ -78,7 +78,7 @@ expected<exit_code> serving::run() {
     for (const auto& q : service_.snapshot().queues)
       tell_.log({inbox::log_level::info, summary(q), {}});
   if (!stopped)
-    return tl::unexpected{std::move(stopped.error())};
+    return std::unexpected{std::move(stopped.error())};
   return signals_seen_ > 1 ? exit_code::failed : exit_code::success;
 }
 
@@ -87,11 +87,11 @@ expected<exit_code> serving::not_started(const inbox::failure& why) const {
     return exit_code::success;
   for (const auto& q : work_.queues)
     if (q.queue.name == why.subscription())
-      return tl::unexpected{explain(why, q.queue)};
+      return std::unexpected{explain(why, q.queue)};
   for (const auto& o : work_.outboxes)
     if (o.records.queue.name == why.subscription())
-      return tl::unexpected{explain(why, o.records.queue, "outbox")};
-  return tl::unexpected{why};
+      return std::unexpected{explain(why, o.records.queue, "outbox")};
+  return std::unexpected{why};
 }
 
 void serving::on_signal(int count) {
@@ -142,7 +142,7 @@ bool serving::is_empty() {
           continue;
         const auto some = has_work(queues_[i], through);
         if (!some)
-          return tl::unexpected{some.error()};
+          return std::unexpected{some.error()};
         found = found || *some;
       }
       return {};

@@ -58,23 +58,24 @@ expected<found_job> read_row(row_shown which, const workspace& work) {
   const auto& of = work.queues.front().queue;
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   if (which.is_by_key || which.is_actor) {
     const auto id = which.is_actor ? find_typed_actor(*admin, of, which.id)
                                    : find_actor(*admin, of, which.id);
     if (!id)
-      return tl::unexpected{id.error()};
+      return std::unexpected{id.error()};
     which.id = id_text(*id);
   }
   for (const auto where : {queue, dead_letters}) {
-    auto found = admin->show(of, which.id, where).map_error(explaining(of));
+    auto found
+      = admin->show(of, which.id, where).transform_error(explaining(of));
     if (!found)
-      return tl::unexpected{
+      return std::unexpected{
         with_key_hint(found.error(), which.id, which.is_by_key)};
     if (*found)
       return admin->steps(of, which.id)
-        .map_error(explaining(of))
-        .map([&](std::vector<inbox::step_summary> steps) {
+        .transform_error(explaining(of))
+        .transform([&](std::vector<inbox::step_summary> steps) {
           // The steps of a job that has a mailbox need the same privileges.
           auto mail = steps.empty()
                         ? inbox::mail_page{}
@@ -202,7 +203,7 @@ void print_json(const found_job& job, const inbox::table& of) {
 expected<exit_code> show_row(const row_shown& which, const surroundings& with) {
   return open_workspace(with, {which.queue})
     .and_then([&](const workspace& work) {
-      return read_row(which, work).map([&](const found_job& found) {
+      return read_row(which, work).transform([&](const found_job& found) {
         const auto& of = work.queues.front().queue.description;
         with.options.json ? print_json(found, of) : print_text(found, of);
         return exit_code::success;

@@ -144,7 +144,7 @@ inbox::expected<exit_code> run_signal(signal_arguments given,
                                       const surroundings& with) {
   const auto work = open_workspace(with, {given.queue});
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto& queue = work->queues.front().queue;
   auto admin = admin_of(*work);
   auto& signal = given.signal;
@@ -166,7 +166,7 @@ inbox::expected<exit_code> run_signal(signal_arguments given,
     signal.job = given.id;
   }
   if (auto valid = check_mail_is_read(*work, admin, signal); !valid)
-    return tl::unexpected{std::move(valid).error()};
+    return std::unexpected{std::move(valid).error()};
   if (is_call && signal.start == "{}" && is_unused_bare_key())
     work->log({.level = inbox::log_level::warning,
                .text = "this starts a workflow; for a durable actor, use "
@@ -221,12 +221,12 @@ inbox::expected<exit_code> send_and_print(const workspace& work,
   if (given.waits)
     return print_reply(
       inbox::ask(admin, queue, signal, given.timeout.value_or(inbox::max_delay))
-        .map_error(with_open_wait),
+        .transform_error(with_open_wait),
       with);
   const auto result = admin.signal(queue, signal);
   if (!result) {
     warn_of_unknown_queues(work, admin, result.error());
-    return tl::unexpected{
+    return std::unexpected{
       with_key_hint(explain(result.error(), queue), given.id, given.is_by_key)};
   }
   auto receiver = *result == stored || *result == duplicate

@@ -72,13 +72,13 @@ start_checks::check_settings(const inbox::queue_settings& queue) {
     if (auto channel = work_.database().speaks().channel(
           queue.queue.description);
         !channel)
-      return tl::unexpected{channel.error()};
+      return std::unexpected{channel.error()};
   if (!has_handler)
     return {};
   serve_overrides without_program; // the doctor reports a missing one itself
   without_program.runs_on_nodes = true;
   return prepare_queues({queue}, work_.config.folder(), without_program)
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 inbox::findings

@@ -138,7 +138,7 @@ expected<std::vector<inbox::shared_statements>> build(const workspace& work) {
   for (const auto& q : work.queues) {
     auto set = work.database().speaks().build(q.queue);
     if (!set)
-      return tl::unexpected{std::move(set.error())};
+      return std::unexpected{std::move(set.error())};
     all.push_back(std::move(*set));
   }
   return all;
@@ -148,10 +148,10 @@ expected<exit_code> statements(const std::vector<std::string>& names,
                                const surroundings& with) {
   const auto work = open_workspace(with, names);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   const auto sets = build(*work);
   if (!sets)
-    return tl::unexpected{sets.error()};
+    return std::unexpected{sets.error()};
   auto queues = json::array();
   for (const auto& set : *sets) {
     if (with.options.json)

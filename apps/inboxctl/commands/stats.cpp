@@ -78,7 +78,7 @@ expected<exit_code> stats(const std::vector<std::string>& names,
                                   unnamed_queues::stored)
                      .and_then(count_all);
   if (!all)
-    return tl::unexpected{all.error()};
+    return std::unexpected{all.error()};
   with.options.json ? print_json(*all) : print_text(*all);
   return all->complain(with.tell);
 }

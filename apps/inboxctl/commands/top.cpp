@@ -205,7 +205,7 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
   auto work = open_workspace(with, line.names, sections::queues,
                              unnamed_queues::stored);
   if (!work)
-    return tl::unexpected{work.error()};
+    return std::unexpected{work.error()};
   std::signal(SIGINT, end);
   std::signal(SIGTERM, end);
   const auto show_it = choose(*work, with.options.json);
@@ -214,9 +214,9 @@ expected<exit_code> top(const top_line& line, const surroundings& with) {
     look now{std::chrono::steady_clock::now(), {}, {}};
     auto all = count_all(*work);
     if (!all)
-      return tl::unexpected{std::move(all.error())};
+      return std::unexpected{std::move(all.error())};
     if (all->queues.empty() && !all->failures.empty())
-      return tl::unexpected{std::move(all->failures.front())};
+      return std::unexpected{std::move(all->failures.front())};
     work->undeclared_names.clear(); // one warning is enough
     now.queues = std::move(all->queues);
     now.failures = std::move(all->failures);

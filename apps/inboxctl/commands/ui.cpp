@@ -83,18 +83,18 @@ expected<inbox::ui_settings> read_settings(const ui_options& how,
                                            const reporter& tell) {
   const auto at = read_address("--listen", how.listen);
   if (!at)
-    return tl::unexpected{at.error()};
+    return std::unexpected{at.error()};
   std::vector<listening_address> monitors;
   for (const auto& text : how.monitors) {
     const auto monitor = read_address("--monitor", text);
     if (!monitor)
-      return tl::unexpected{monitor.error()};
+      return std::unexpected{monitor.error()};
     monitors.push_back(*monitor);
   }
   std::vector<std::string> names;
   for (const auto& q : work.queues)
     names.push_back(q.queue.name);
-  return read_token(how).map([&](std::string token) {
+  return read_token(how).transform([&](std::string token) {
     inbox::ui_settings all{at->host, at->port, std::move(token)};
     if (!monitors.empty())
       all.figures = service_figures{std::move(monitors), names, tell.sink()};
@@ -150,7 +150,7 @@ expected<exit_code> show(const ui_options& how, const surroundings& with) {
                         return open_page(how, work, with.tell);
                       });
   if (!page)
-    return tl::unexpected{page.error()};
+    return std::unexpected{page.error()};
   if (with.options.json)
     std::cout << document({{"url", page->url()}}) << std::flush;
   else

@@ -25,7 +25,8 @@ expected<inbox::subscription> typed_queue(inbox::admin& admin,
                                           const std::string& name) {
   const auto& found = *std::ranges::find_if(
     work.queues, [&name](const auto& one) { return one.queue.name == name; });
-  return with_payload_type(admin, found).map_error(explaining(found.queue));
+  return with_payload_type(admin, found)
+    .transform_error(explaining(found.queue));
 }
 
 expected<void> check_waiting(const waiting_options& options,
@@ -59,7 +60,7 @@ expected<std::vector<inbox::new_row>> read_given_jobs(const given_jobs& jobs) {
   std::uint64_t bytes = 0;
   for (auto& row : rows) {
     if (const auto read = jobs.payloads.read_next(row.payload); !read)
-      return tl::unexpected{read.error()};
+      return std::unexpected{read.error()};
     bytes += row.payload.size();
     if (bytes > max_children_bytes)
       return inbox::refuse(inbox::errc::invalid_setting,
@@ -79,7 +80,8 @@ expected<inbox::row_id> add_given_jobs(inbox::admin& admin,
     return admin.enqueue_after(awaited, {.payload = options.then_payload},
                                {&jobs, 1});
   return admin.enqueue(awaited, rows_of(awaited, jobs.jobs, inbox::host_now()))
-    .map([](const std::vector<inbox::row_id>& ids) { return ids.front(); });
+    .transform(
+      [](const std::vector<inbox::row_id>& ids) { return ids.front(); });
 }
 
 void print_then_job(const given_jobs& jobs, const std::string& then_queue,
@@ -115,13 +117,13 @@ expected<exit_code> enqueue_waiting(const workspace& work,
                                     const surroundings& with) {
   auto admin = open_admin(work);
   if (!admin)
-    return tl::unexpected{admin.error()};
+    return std::unexpected{admin.error()};
   const auto queue = typed_queue(*admin, work, jobs.queue);
   auto awaited = queue && options.then_queue
                    ? typed_queue(*admin, work, *options.then_queue)
                    : queue;
   if (!awaited)
-    return tl::unexpected{awaited.error()};
+    return std::unexpected{awaited.error()};
   const auto id = check_waiting(options, *awaited, jobs.count)
                     .and_then([&] {
                       return check_job_is_read(*admin, *queue,
@@ -133,10 +135,10 @@ expected<exit_code> enqueue_waiting(const workspace& work,
                                *admin, *awaited,
                                {.queue = *queue, .jobs = std::move(rows)},
                                options)
-                        .map_error(explaining(*awaited));
+                        .transform_error(explaining(*awaited));
                     });
   if (!id)
-    return tl::unexpected{id.error()};
+    return std::unexpected{id.error()};
   if (!options.result.waits) {
     print_then_job(jobs, awaited->name, *id, with.options.json);
     return exit_code::success;
@@ -144,7 +146,7 @@ expected<exit_code> enqueue_waiting(const workspace& work,
   if (!options.then_queue && jobs.row.group)
     awaited->settings.group = jobs.row.group;
   return print_result(work, *admin, *awaited, *id, options.result, with)
-    .map_error([&id](const inbox::failure& error) {
+    .transform_error([&id](const inbox::failure& error) {
       return inbox::failure{error.code(), error.to_string()
                                             + ". The job was enqueued with id "
                                             + id_text(*id)};

@@ -88,7 +88,7 @@ expected<void> payload_parser::split(std::string_view text) {
                                                     : text.find('\n');
     const auto piece = text.substr(0, end);
     if (payload_.size() + piece.size() > max_size_)
-      return tl::unexpected{too_large()};
+      return std::unexpected{too_large()};
     payload_ += piece;
     if (end == std::string_view::npos)
       break;

@@ -82,7 +82,7 @@ expected<spool> spool_payloads(const payload_source& source,
   };
   try {
     payload_parser parser{source.format, source.max_size, keep};
-    return parse_source(source, parser).map([&] {
+    return parse_source(source, parser).transform([&] {
       return std::move(payloads);
     });
   } catch (const std::bad_alloc&) {
@@ -101,7 +101,7 @@ expected<spool> read_payloads(const payload_source& source,
   const auto name = source.text           ? "--payload"
                     : source.file.empty() ? "standard input"
                                           : source.file;
-  return spool_payloads(source, output).map_error([&](const auto& error) {
+  return spool_payloads(source, output).transform_error([&](const auto& error) {
     return inbox::failure{error.code(), name + ": " + error.message()};
   });
 }

@@ -51,7 +51,7 @@ expected<std::vector<handled>> read_outcomes(const std::string& output,
   for (const auto& seen : array) {
     auto one = read_outcome(seen);
     if (!one)
-      return tl::unexpected{std::move(one.error())};
+      return std::unexpected{std::move(one.error())};
     all.emplace_back(*one);
   }
   return all;

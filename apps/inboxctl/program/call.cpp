@@ -43,14 +43,14 @@ expected<run_result> program_call::run(const program& what,
                                        bool keep_output) const {
   auto started = spawns.start(what, input);
   if (!started)
-    return tl::unexpected{std::move(started.error())};
+    return std::unexpected{std::move(started.error())};
   auto ran = run_to_end(std::move(*started), watching(what, keep_output),
                         asked_.token());
   if (const auto why = why_not_started(what, ran); !why.empty())
     return inbox::refuse(errc::not_started,
                          "cannot start " + what.file + ": " + why);
   if (ran.why == ending::timed_out)
-    return tl::unexpected{timed_out(ran.end)};
+    return std::unexpected{timed_out(ran.end)};
   if (ran.why == ending::flooded)
     return inbox::refuse(errc::handler_failed,
                          "the program's output is larger than the limit of "
@@ -58,9 +58,9 @@ expected<run_result> program_call::run(const program& what,
                            + "; write logs to standard error, or raise the "
                              "limit with --max-output-size");
   if (ran.why == ending::stopped)
-    return tl::unexpected{stopped(ran.end)};
+    return std::unexpected{stopped(ran.end)};
   if (was_terminated(ran.end) && is_stop_under_way(stopping_))
-    return tl::unexpected{interrupted(ran.end)};
+    return std::unexpected{interrupted(ran.end)};
   return ran;
 }
 

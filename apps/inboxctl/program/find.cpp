@@ -107,7 +107,7 @@ inbox::expected<program> find_program(std::vector<std::string> words,
   const auto& name = words.front();
   auto file = look_up(name, folder);
   if (!file)
-    return tl::unexpected{std::move(file.error())};
+    return std::unexpected{std::move(file.error())};
   return program{std::move(*file), std::move(words)};
 }
 

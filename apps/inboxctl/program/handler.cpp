@@ -61,12 +61,12 @@ private:
     const auto headers = what_.headers ? what_.headers(d) : call_headers(d);
     const auto input = describe_delivery(d, ctx, &headers);
     if (!input)
-      return tl::unexpected{input.error()};
+      return std::unexpected{input.error()};
     const program_call call{d.of(),       d.id().to_display(), log_,
                             ctx.signal(), stopping_,           *starts_};
     auto ran = call.run(what_, *input, *spawns_);
     if (!ran)
-      return tl::unexpected{std::move(ran.error())};
+      return std::unexpected{std::move(ran.error())};
     auto answer = read_answer(ran->end);
     if (!answer.warning.empty())
       call.warn(answer.warning);
@@ -84,7 +84,7 @@ private:
         places.push_back(i);
         items.push_back(std::move(*item));
       } else {
-        answers[i] = tl::unexpected{std::move(item.error())};
+        answers[i] = std::unexpected{std::move(item.error())};
       }
     if (items.empty())
       return answers;
@@ -107,12 +107,12 @@ private:
     const auto& of = rows[0]->of();
     const auto input = describe_batch(of.name, items);
     if (!input)
-      return all(tl::unexpected{input.error()});
+      return all(std::unexpected{input.error()});
     const program_call call{of,     std::move(ids), log_,
                             signal, stopping_,      *starts_};
     auto ran = call.run(what_, *input, *spawns_, true);
     if (!ran)
-      return all(tl::unexpected{std::move(ran.error())});
+      return all(std::unexpected{std::move(ran.error())});
     auto answer = read_batch_answer(*ran, items.size());
     if (!answer.warning.empty())
       call.warn(answer.warning);

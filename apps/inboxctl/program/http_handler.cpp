@@ -105,7 +105,7 @@ public:
   handled operator()(const inbox::delivery& job, inbox::context& about) const {
     const auto headers = call_headers(job);
     if (!headers)
-      return tl::unexpected{headers.error()};
+      return std::unexpected{headers.error()};
     if (!outage_->may_start(about.stopping())
         || job.has_expired(inbox::host_now()))
       return inbox::refuse(errc::not_started, "the URL is not reachable");
@@ -155,7 +155,7 @@ expected<inbox::handler> http_handler(const inbox::http_endpoint& to,
                                       const inbox::subscription& queue,
                                       inbox::log_sink log) {
   if (queue.settings.batch > 1)
-    return tl::unexpected{
+    return std::unexpected{
       inbox::failure{errc::invalid_setting,
                      "url takes one job in each request; remove batch, and set "
                      "workers to the number of requests in flight"}
@@ -164,10 +164,10 @@ expected<inbox::handler> http_handler(const inbox::http_endpoint& to,
   return inbox::http::client::make(to.url, {.timeout = std::chrono::days{7},
                                             .secrets = to.secrets,
                                             .max_body = largest_response})
-    .map([&log](inbox::http::client client) {
+    .transform([&log](inbox::http::client client) {
       return inbox::handler{job_poster{std::move(client), std::move(log)}};
     })
-    .map_error([&queue](inbox::failure why) {
+    .transform_error([&queue](inbox::failure why) {
       return std::move(why).in_subscription(queue.name);
     });
 }

@@ -54,7 +54,7 @@ expected<void> put_value(program_input& in, std::string name,
 expected<void> put_headers_file(program_input& in, std::string_view text) {
   auto file = memory_file(text);
   if (!file)
-    return tl::unexpected{std::move(file.error())};
+    return std::unexpected{std::move(file.error())};
   in.headers = std::move(*file);
   // Named through this process, so that a program's own children can open it
   // too, and nothing is left behind when both are killed.
@@ -77,7 +77,7 @@ expected<void> put_octets(program_input& in, const inbox::delivery& d) {
                 ? memory_file(row_json(d.columns()))
                 : memory_file(d.payload());
   if (!file)
-    return tl::unexpected{std::move(file.error())};
+    return std::unexpected{std::move(file.error())};
   in.octets = std::move(*file);
   return {};
 }
@@ -113,7 +113,7 @@ describe_delivery(const inbox::delivery& d, const inbox::context& ctx,
         .and_then(
           [&] { return put_headers(in, headers ? *headers : ctx.headers()); });
   if (!told)
-    return tl::unexpected{std::move(told.error())};
+    return std::unexpected{std::move(told.error())};
   return in;
 }
 
@@ -138,7 +138,7 @@ expected<inbox::header_map> call_headers(const inbox::delivery& job) {
 expected<std::string> describe_item(const inbox::delivery& d) {
   const auto headers = call_headers(d).and_then(inbox::to_json);
   if (!headers)
-    return tl::unexpected{headers.error()};
+    return std::unexpected{headers.error()};
   return "{\"id\":" + id_json(d.id()).dump()
          + ",\"attempt\":" + std::to_string(d.attempt().value_or(1))
          + ",\"idempotency_key\":" + json_string(d.idempotency_key())
@@ -152,11 +152,11 @@ expected<program_input> describe_batch(const std::string& queue,
     array += (array.size() > 1 ? "," : "") + item;
   auto file = memory_file(array + "]");
   if (!file)
-    return tl::unexpected{std::move(file.error())};
+    return std::unexpected{std::move(file.error())};
   program_input in;
   in.octets = std::move(*file);
   if (auto told = put(in, "INBOX_QUEUE", queue); !told)
-    return tl::unexpected{std::move(told.error())};
+    return std::unexpected{std::move(told.error())};
   return in;
 }
 

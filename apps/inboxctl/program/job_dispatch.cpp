@@ -95,7 +95,7 @@ void job_dispatch::send(entry job, instant now) {
       job, inbox::refuse(inbox::errc::not_started, "the job has expired"));
   auto line = job_line(last_call_ + 1, *job.job);
   if (!line)
-    return finish(job, tl::unexpected{std::move(line.error())});
+    return finish(job, std::unexpected{std::move(line.error())});
   lines_ += *line;
   job.sent = now;
   job.asked = stop_reason::none;
@@ -202,7 +202,7 @@ bool job_dispatch::blame(std::deque<entry>& jobs, const process_loss& loss) {
 
 void job_dispatch::release_waiting(const inbox::failure& why) {
   for (const auto& job : std::exchange(waiting_, {}))
-    finish(job, tl::unexpected{why});
+    finish(job, std::unexpected{why});
 }
 
 void job_dispatch::finish(const entry& job, inbox::handled answer) {

@@ -62,7 +62,7 @@ worker_process::start(const program& what, const std::string& queue,
                             .headers = {}};
   auto started = spawns.start(what, input);
   if (!started)
-    return tl::unexpected{std::move(started.error())};
+    return std::unexpected{std::move(started.error())};
   return std::make_unique<worker_process>(std::move(*started), std::move(ours),
                                           std::move(log_line));
 }

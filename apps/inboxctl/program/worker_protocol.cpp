@@ -116,7 +116,7 @@ std::optional<inbox::job_progress> read_call_progress(std::string_view text) {
 
 inbox::expected<std::string> job_line(call_id call,
                                       const inbox::delivery& job) {
-  return describe_item(job).map([&](std::string item) {
+  return describe_item(job).transform([&](std::string item) {
     // JSON columns are copied as they are, with their line breaks.
     std::ranges::replace(item, '\n', ' ');
     std::ranges::replace(item, '\r', ' ');
@@ -144,7 +144,7 @@ inbox::failure invalid_line(std::string_view line, std::string_view problem) {
 
 inbox::expected<worker_message> read_worker_line(std::string_view line) {
   const auto refuse = [line](std::string_view problem) {
-    return tl::unexpected{invalid_line(line, problem)};
+    return std::unexpected{invalid_line(line, problem)};
   };
   const auto object = split_json_object(line);
   if (!object)

@@ -132,7 +132,7 @@ inbox::expected<void> worker_supervisor::read_lines() {
 inbox::expected<void> worker_supervisor::on_line(std::string_view line) {
   auto message = read_worker_line(line);
   if (!message)
-    return tl::unexpected{std::move(message.error())};
+    return std::unexpected{std::move(message.error())};
   if (std::holds_alternative<ready_message>(*message)) {
     if (!std::exchange(start_error_, {}).empty())
       log(log_level::info, "the program starts again");
@@ -141,7 +141,7 @@ inbox::expected<void> worker_supervisor::on_line(std::string_view line) {
     return {};
   }
   if (!is_ready_)
-    return tl::unexpected{invalid_line(line, ready_advice)};
+    return std::unexpected{invalid_line(line, ready_advice)};
   if (auto* report = std::get_if<progress_message>(&*message)) {
     const auto* job = jobs_.find(report->call);
     if (!report->progress && !std::exchange(has_bad_progress_, true))
@@ -154,7 +154,7 @@ inbox::expected<void> worker_supervisor::on_line(std::string_view line) {
   }
   auto& [call, answer] = std::get<outcome_message>(*message);
   if (!jobs_.is_known(call))
-    return tl::unexpected{invalid_line(line, "no job has this call number")};
+    return std::unexpected{invalid_line(line, "no job has this call number")};
   jobs_.on_answer(call, std::move(answer), std::chrono::steady_clock::now());
   has_answers_ = true;
   restarts_ = 0;

@@ -23,24 +23,24 @@ constexpr auto known = "the supported forms are sqlite:PATH and postgres://, "
                        "mysql:// or mariadb://USER@HOST/DATABASE";
 
 /// Refuses a database that this build leaves out.
-[[maybe_unused]] tl::unexpected<failure> not_built(const char* product,
-                                                   const char* library) {
+[[maybe_unused]] std::unexpected<failure> not_built(const char* product,
+                                                    const char* library) {
   return refuse(errc::unknown_database, std::string{"this build leaves "}
                                           + product + " out; build it with "
                                           + library + " installed");
 }
 
-tl::unexpected<failure> wal_elsewhere() {
+std::unexpected<failure> wal_elsewhere() {
   return refuse(errc::invalid_setting, "wal is a SQLite setting; leave it out");
 }
 
-tl::unexpected<failure> pooled_elsewhere() {
+std::unexpected<failure> pooled_elsewhere() {
   return refuse(errc::declaration,
                 "prepared_statements is a Postgres setting; leave it out");
 }
 
 /// @param products whose queues they are: "SQLite's".
-tl::unexpected<failure> announced_elsewhere(const std::string& products) {
+std::unexpected<failure> announced_elsewhere(const std::string& products) {
   return refuse(errc::declaration,
                 "listen_notify is a Postgres setting; leave it out: " + products
                   + " queues are polled, and jobs that this process enqueues "
@@ -108,7 +108,7 @@ std::string scheme_of(const std::string& url) {
   return colon == std::string::npos ? "" : url.substr(0, colon);
 }
 
-tl::unexpected<failure> unknown(const std::string& scheme) {
+std::unexpected<failure> unknown(const std::string& scheme) {
   return refuse(errc::unknown_database,
                 scheme.empty()
                   ? "the URL has no scheme; " + std::string{known}

@@ -40,7 +40,7 @@ expected<void> look(connection& on, const dialect& speaks,
     seen.columns[t.name().qualified()] = facts->columns;
   const auto found = examine(on, queue);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   add_faults(by, found->found, wrong);
   if (!is_healthy(found->found))
     return {}; // the statements would say the same
@@ -55,13 +55,13 @@ expected<lines> check_there(std::span<const described_table> tables,
                             const check_source& from) {
   const auto settings = detect_pooler(from.url, from.password);
   if (!settings)
-    return tl::make_unexpected(settings.error());
+    return std::unexpected(settings.error());
   const auto over = pool(from.url, *settings);
   if (!over.to)
-    return tl::make_unexpected(over.to.error());
+    return std::unexpected(over.to.error());
   const auto on = (*over.to)->connect();
   if (const auto opened = on->open(); !opened)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   const auto& speaks = (*over.to)->speaks();
   lines wrong;
   saved_tables seen{std::string{speaks.name()}, {}};
@@ -69,10 +69,10 @@ expected<lines> check_there(std::span<const described_table> tables,
     if (!of)
       wrong.push_back(by + ": " + of.error().to_string());
     else if (auto went = look(*on, speaks, by, *of, wrong, seen); !went)
-      return tl::make_unexpected(went.error());
+      return std::unexpected(went.error());
   if (!from.saved.empty() && wrong.empty())
     if (auto kept = save(seen, from.saved); !kept)
-      return tl::make_unexpected(kept.error());
+      return std::unexpected(kept.error());
   return wrong;
 }
 
@@ -80,7 +80,7 @@ expected<lines> compare(std::span<const described_table> tables,
                         const std::string& file) {
   const auto saved = read_saved(file);
   if (!saved)
-    return tl::make_unexpected(saved.error());
+    return std::unexpected(saved.error());
   lines wrong;
   for (const auto& [by, of] : tables) {
     if (!of) {

@@ -58,7 +58,8 @@ stored_column to_column(const json& from) {
 }
 
 expected<std::string> saved_text(const std::string& file) {
-  return inbox::detail::read_small_file(file).map(inbox::detail::decode_text);
+  return inbox::detail::read_small_file(file).transform(
+    inbox::detail::decode_text);
 }
 
 std::string text_of(const saved_tables& what) {

@@ -31,7 +31,7 @@ expected<client> client::make(std::string_view url,
   if (initialized != CURLE_OK)
     return refuse(errc::internal, std::string{"libcurl did not start: "}
                                     + curl_easy_strerror(initialized));
-  return endpoint::parse(url, settings).map([](endpoint target) {
+  return endpoint::parse(url, settings).transform([](endpoint target) {
     auto shared = std::make_shared<state>();
     shared->target = std::move(target);
     return client{std::move(shared)};

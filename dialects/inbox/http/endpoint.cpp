@@ -46,7 +46,7 @@ expected<std::string> origin_of(const std::string& url) {
 expected<void> read_fragment(std::string_view fragment, endpoint& into) {
   const auto options = broker_url::parse("http://?" + std::string{fragment});
   if (!options)
-    return tl::unexpected{options.error()};
+    return std::unexpected{options.error()};
   into.token = options->option("token");
   into.ca_file = options->option("ca_file");
   into.cert_file = options->option("cert_file");
@@ -76,7 +76,7 @@ expected<void> decode_secrets(endpoint& target) {
   for (const auto& secret : target.settings.secrets) {
     auto key = decode_secret(secret);
     if (!key)
-      return tl::unexpected{key.error()};
+      return std::unexpected{key.error()};
     target.signing_keys.push_back(std::move(*key));
   }
   return {};
@@ -97,7 +97,7 @@ expected<endpoint> endpoint::parse(std::string_view url,
     })
     .and_then([&] { return check_options(target); })
     .and_then([&] { return decode_secrets(target); })
-    .map([&] { return std::move(target); });
+    .transform([&] { return std::move(target); });
 }
 
 } // namespace inbox::http

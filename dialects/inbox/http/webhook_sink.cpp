@@ -181,7 +181,7 @@ expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
   return client::make(
            url, {.timeout = settings.timeout, .secrets = settings.secrets})
-    .map([&settings](client poster) -> shared_sink {
+    .transform([&settings](client poster) -> shared_sink {
       return std::make_shared<webhook_sink>(std::move(poster),
                                             settings.timeout);
     });

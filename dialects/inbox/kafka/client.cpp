@@ -67,7 +67,7 @@ failure failure_of(rd_kafka_resp_err_t code, std::string_view text) {
 expected<void> outcome_of(rd_kafka_resp_err_t code) {
   if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
     return {};
-  return tl::unexpected{failure_of(code, rd_kafka_err2str(code))};
+  return std::unexpected{failure_of(code, rd_kafka_err2str(code))};
 }
 
 expected<void> client::open(rd_kafka_type_t type, conf_ptr conf) {
@@ -87,12 +87,12 @@ expected<void> client::check_health(instant deadline) {
   std::array<char, 512> text{};
   const auto fatal = rd_kafka_fatal_error(handle(), text.data(), text.size());
   if (fatal != RD_KAFKA_RESP_ERR_NO_ERROR)
-    return tl::unexpected{failure_of(fatal, text.data())};
+    return std::unexpected{failure_of(fatal, text.data())};
   // The report may be old, or about only one address of a host.
   if (all_brokers_down_
       && !request_metadata(handle(), nullptr,
                            milliseconds_until(deadline, reconnect_grace)))
-    return tl::unexpected{unreachable()};
+    return std::unexpected{unreachable()};
   if (all_brokers_down_)
     all_brokers_down_ = login_refused_ = false;
   return {};
@@ -128,12 +128,12 @@ expected<void> client::await_metadata(const std::string* topic,
     if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
       return {};
     if (code)
-      return tl::unexpected{
+      return std::unexpected{
         failure_of(*code, "topic " + *topic + ": " + rd_kafka_err2str(*code))};
     rd_kafka_poll(handle(), 0);
   } while (!all_brokers_down_ && !stop.stop_requested()
            && instant::clock::now() < deadline);
-  return tl::unexpected{unreachable()};
+  return std::unexpected{unreachable()};
 }
 
 failure client::unreachable() const {

@@ -28,7 +28,7 @@ constexpr std::array fixed_properties{"acks"sv,
                                       "security.protocol"sv,
                                       "transactional.id"sv};
 
-tl::unexpected<failure> invalid_url(const std::string& why) {
+std::unexpected<failure> invalid_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the Kafka URL " + why);
 }
 
@@ -80,7 +80,7 @@ expected<property_map> properties_of(const broker_url& url) {
   for (const auto& [option, value] : url.options) {
     const auto property = property_of(option);
     if (auto allowed = check_option(property, tls); !allowed)
-      return tl::unexpected{allowed.error()};
+      return std::unexpected{allowed.error()};
     if (property == "group.protocol" && value != "classic")
       return invalid_url(
         "cannot set group.protocol, because ingest needs the classic protocol");
@@ -110,10 +110,11 @@ expected<void> set_all(rd_kafka_conf_t* conf, const property_map& properties) {
 expected<configuration> configuration::parse(std::string_view url) {
   auto properties = broker_url::parse(url).and_then(properties_of);
   if (!properties)
-    return tl::unexpected{properties.error()};
+    return std::unexpected{properties.error()};
   configuration parsed;
   parsed.properties_ = std::move(*properties);
-  return parsed.make_conf({}).map([&](const conf_ptr&) { return parsed; });
+  return parsed.make_conf({}).transform(
+    [&](const conf_ptr&) { return parsed; });
 }
 
 expected<conf_ptr>
@@ -128,7 +129,7 @@ configuration::make_conf(const property_map& defaults) const {
   return set_all(conf.get(), common)
     .and_then([&] { return set_all(conf.get(), defaults); })
     .and_then([&] { return set_all(conf.get(), properties_); })
-    .map([&] { return std::move(conf); });
+    .transform([&] { return std::move(conf); });
 }
 
 bool configuration::take_start_at_end() {

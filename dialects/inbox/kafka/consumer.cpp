@@ -82,7 +82,7 @@ expected<void> consumer::try_fetch(instant deadline,
                                    const std::stop_token& stop) {
   const auto ends = offsets_.all_partitions(RD_KAFKA_OFFSET_TAIL(1));
   is_subscribed_ = true;
-  auto polled = outcome_of(rd_kafka_assign(handle(), ends.get())).map([] {
+  auto polled = outcome_of(rd_kafka_assign(handle(), ends.get())).transform([] {
     return false;
   });
   while (polled == false && instant::clock::now() < deadline
@@ -91,7 +91,7 @@ expected<void> consumer::try_fetch(instant deadline,
   if (polled == false)
     return refuse(errc::connect, "Kafka did not answer a read of " + topic_
                                    + " in time; check its partitions' leaders");
-  return polled.map([](bool) {});
+  return polled.transform([](bool) {});
 }
 
 expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
@@ -103,17 +103,17 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t limit,
                          && !stop.stop_requested();) {
     const auto arrived = poll_one(batch_.empty() ? poll_slice(deadline) : 0);
     if (!arrived)
-      return tl::unexpected{arrived.error()};
+      return std::unexpected{arrived.error()};
     if (*arrived)
       continue;
     if (auto health = check_health(instant::max()); !health)
-      return tl::unexpected{health.error()};
+      return std::unexpected{health.error()};
     if (!batch_.empty() || instant::clock::now() >= deadline)
       break;
   }
   if (has_read_ && !stop.stop_requested())
     if (auto same = offsets_.check_topic_if_due(); !same)
-      return tl::unexpected{same.error()};
+      return std::unexpected{same.error()};
   has_failed_ = false;
   if (is_overdue())
     return refuse(errc::connect,
@@ -130,7 +130,7 @@ expected<bool> consumer::poll_one(int timeout_ms) {
     return false;
   const bool is_end = record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
   if (record->err != RD_KAFKA_RESP_ERR_NO_ERROR && !is_end)
-    return tl::unexpected{
+    return std::unexpected{
       failure_of(record->err, rd_kafka_message_errstr(record.get()))};
   has_read_ = true;
   if (is_end)

@@ -51,7 +51,7 @@ expected<void> group_offsets::read(std::string topic, bool starts_at_end,
     code = rd_kafka_committed(handle(), offsets.get(),
                               milliseconds_until(deadline, 2s));
   if (code)
-    return tl::unexpected{
+    return std::unexpected{
       failure_of(code, std::string{"cannot read the group's offsets: "}
                          + rd_kafka_err2str(code)
                          + "; check the user's rights on the group, and that "

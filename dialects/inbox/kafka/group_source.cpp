@@ -84,7 +84,7 @@ expected<shared_source> make_source(std::string_view url,
     return refuse(errc::invalid_setting, std::string{topic_name_rule});
   if (settings.group.empty())
     return refuse(errc::invalid_setting, "a Kafka source needs a group's name");
-  return configuration::parse(url).map(
+  return configuration::parse(url).transform(
     [&](configuration cluster) -> shared_source {
       return std::make_shared<group_source>(std::move(cluster), settings);
     });

@@ -48,7 +48,7 @@ private:
 
 expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
-  return configuration::parse(url).map(
+  return configuration::parse(url).transform(
     [&](configuration cluster) -> shared_sink {
       return std::make_shared<topic_sink>(std::move(cluster), settings.timeout);
     });

@@ -4,7 +4,7 @@ namespace inbox::memory {
 
 namespace {
 
-tl::unexpected<failure> no_tables(std::string_view broker) {
+std::unexpected<failure> no_tables(std::string_view broker) {
   return refuse(
     errc::declaration,
     std::string{broker}
@@ -37,7 +37,7 @@ expected<std::string> dialect::ddl(const subscription&) const {
 
 expected<server_facts> session::open() {
   if (auto ready = ready_ ? ready_() : expected<void>{}; !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   return server_facts{product_, ""};
 }
 

@@ -61,7 +61,7 @@ store::deliver_to(const shared_statements& queue,
                   const std::shared_ptr<const outgoing>& message) {
   const auto l = write(message);
   if (!l)
-    return tl::make_unexpected(l.error());
+    return std::unexpected(l.error());
   const std::lock_guard lock{mutex_};
   const auto to = all_.find(queue.get());
   if (to == all_.end())
@@ -73,13 +73,13 @@ store::deliver_to(const shared_statements& queue,
 }
 
 expected<store::letter> store::write(std::shared_ptr<const outgoing> message) {
-  return to_json(message->headers).map([&message](std::string headers) {
+  return to_json(message->headers).transform([&message](std::string headers) {
     return letter{std::move(message),
                   std::make_shared<const std::string>(std::move(headers))};
   });
 }
 
-tl::unexpected<failure> store::no_room(const std::string& name) const {
+std::unexpected<failure> store::no_room(const std::string& name) const {
   return refuse(
     errc::full,
     "a queue of \"" + name + "\" has " + std::to_string(settings_.capacity)
@@ -91,7 +91,7 @@ expected<void> store::put(outgoing message) {
   const auto written = write(
     std::make_shared<const outgoing>(std::move(message)));
   if (!written)
-    return tl::make_unexpected(written.error());
+    return std::unexpected(written.error());
   const auto& l = *written;
   const auto [first, last] = by_name_.equal_range(l.what->name);
   const std::ranges::subrange to{first, last};

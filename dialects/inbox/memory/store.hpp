@@ -79,7 +79,7 @@ private:
   bool is_full(const subscriber& s) const noexcept {
     return s.box.size() >= settings_.capacity;
   }
-  tl::unexpected<failure> no_room(const std::string& name) const;
+  std::unexpected<failure> no_room(const std::string& name) const;
   void give(subscriber& to, const letter& l);
   /// Returns a dead letter that could not be sent to its queue, for another
   /// try.

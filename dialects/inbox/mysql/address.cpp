@@ -15,7 +15,7 @@ constexpr auto form = "with %40 for an @ and %2F for a / in a password, write "
 
 constexpr auto default_socket = "/run/mysqld/mysqld.sock";
 
-tl::unexpected<failure> unreadable(std::string_view what) {
+std::unexpected<failure> unreadable(std::string_view what) {
   return refuse(errc::invalid_setting,
                 "the MySQL URL has " + std::string{what} + "; " + form);
 }
@@ -136,7 +136,7 @@ expected<address> read_address(std::string_view url) {
     a.expected_product = product::mariadb;
   rest.remove_prefix(2);
   if (auto read = read_rest(rest, a); !read)
-    return tl::make_unexpected(read.error());
+    return std::unexpected(read.error());
   if (a.database.empty())
     return refuse(errc::unknown_database,
                   std::string{"the MySQL URL names no database; "} + form);

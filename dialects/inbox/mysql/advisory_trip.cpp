@@ -26,7 +26,7 @@ public:
     // A single statement commits by itself, also when its answer does not
     // arrive.
     if (!hit && on_.on.is_lost() && set_.at(s.what).size() == 1)
-      return tl::make_unexpected(sql::unknown_after(hit.error()));
+      return std::unexpected(sql::unknown_after(hit.error()));
     return hit;
   }
 
@@ -51,7 +51,7 @@ private:
     if (const auto* by_key = with_.claim_by_key(set_.of().rows_a_session());
         by_key && call.what == event::claim)
       return run_key_claim(on_, *by_key, with, std::nullopt)
-        .map([](answer found) { return std::move(found.rows); });
+        .transform([](answer found) { return std::move(found.rows); });
     shared_rows rows = std::make_shared<row_set>();
     for (const auto& text : call.texts) {
       auto done = on_.run(text, with,
@@ -63,7 +63,7 @@ private:
         for (const auto& undo : set_.at(event::release))
           (void)on_.run(undo, with);
       if (!done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
       if (done->rows)
         rows = std::move(done->rows);
       else if (done->affected == 0)

@@ -82,8 +82,7 @@ connection::connection(address where, session_settings settings,
 expected<server_facts> connection::open() {
   auto met = session_.on.open(rules_);
   if (!met)
-    return tl::make_unexpected(
-      sql::not_opened(met.error(), session_.on.place()));
+    return std::unexpected(sql::not_opened(met.error(), session_.on.place()));
   if (found_->learn(met->which))
     return std::move(met->facts);
   failure other{errc::connect, "the server is " + met->facts.product
@@ -91,7 +90,7 @@ expected<server_facts> connection::open() {
                                  + std::string{name_of(found_->get())}
                                  + "; the URL must name servers of one kind"};
   session_.on.lose(other);
-  return tl::make_unexpected(std::move(other));
+  return std::unexpected(std::move(other));
 }
 
 expected<void> connection::prepare(const shared_statements& statements) {
@@ -101,10 +100,10 @@ expected<void> connection::prepare(const shared_statements& statements) {
   session_.forget(statements);
   const auto known = session_.queue_of(statements);
   if (!known)
-    return tl::make_unexpected(sql::of_event(known.error(), set, event::claim));
+    return std::unexpected(sql::of_event(known.error(), set, event::claim));
   if (session_.on.peer().logs_statements
       && writes_at_read_committed(set.description()))
-    return tl::make_unexpected(sql::of_event(
+    return std::unexpected(sql::of_event(
       {errc::unsupported_opening,
        "the server's binary log records statements, so the server refuses "
        "writes at READ COMMITTED; set its binlog_format to ROW or MIXED"},
@@ -114,10 +113,10 @@ expected<void> connection::prepare(const shared_statements& statements) {
     if (!how && what == event::insert && is_denied(how.error()))
       return {}; // a worker need not be allowed to add jobs
     if (!how)
-      return tl::make_unexpected(sql::of_event(how.error(), set, what));
+      return std::unexpected(sql::of_event(how.error(), set, what));
     auto good = sql::check_fetched(set, what, names_of(**how));
     return good ? good
-                : tl::make_unexpected(sql::of_event(good.error(), set, what));
+                : std::unexpected(sql::of_event(good.error(), set, what));
   };
   if (auto good = prepared((*known)->claim(1).text, event::claim); !good)
     return good;
@@ -161,7 +160,7 @@ trip_result connection::run_parts(const trip& request, time_point now) {
         return session_.on
           .begin(*dialect{product::mysql}.level(set.description()))
           .and_then([&] { return session_.on.run(sql::before_handler); })
-          .map([](const answer&) {});
+          .transform([](const answer&) {});
       },
     .write =
       [&](const settlement& s) {
@@ -207,22 +206,25 @@ connection::execute_parts(std::span<const insert_part> parts) {
   row_set::builder ids{{"id"}};
   std::uint64_t affected = 0;
   for (auto part = parts.begin(); done && part != parts.end(); ++part)
-    done = execute_one(part->text, part->values).map([&](const execution& e) {
-      for (std::size_t at = 0; at < e.rows->size(); ++at)
-        ids.add(e.rows->at(at, 0));
-      affected += e.affected;
-    });
+    done = execute_one(part->text, part->values)
+             .transform([&](const execution& e) {
+               for (std::size_t at = 0; at < e.rows->size(); ++at)
+                 ids.add(e.rows->at(at, 0));
+               affected += e.affected;
+             });
   if (done && owns_transaction)
     done = commit();
   if (!done && owns_transaction)
     roll_back();
-  return done.map([&] { return execution{std::move(ids).finish(), affected}; });
+  return done.transform([&] {
+    return execution{std::move(ids).finish(), affected};
+  });
 }
 
 expected<execution> connection::execute_one(std::string_view text,
                                             std::span<const value> values) {
   if (auto ready = session_.on.usable(); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   const bool may_have_committed = !session_.on.in_transaction()
                                   && !sql::only_reads(text);
   auto done = send(text, values);
@@ -233,13 +235,13 @@ expected<execution> connection::execute_one(std::string_view text,
     auto why = done.error();
     if (session_.on.is_lost() && may_have_committed)
       why = sql::unknown_after(why);
-    return tl::make_unexpected(std::move(why).at(text));
+    return std::unexpected(std::move(why).at(text));
   }
   if (done->rows)
     return execution{std::move(done->rows), 0};
   if (!text.ends_with(gives_last_ids))
     return execution{std::make_shared<row_set>(), done->affected};
-  return last_ids(done->affected).map([&](shared_rows ids) {
+  return last_ids(done->affected).transform([&](shared_rows ids) {
     return execution{std::move(ids), done->affected};
   });
 }
@@ -265,10 +267,10 @@ expected<shared_rows> connection::last_ids(std::uint64_t rows) {
   const auto first = session_.on.run(
     "SELECT LAST_INSERT_ID(), @@auto_increment_increment, LAST_INSERT_ID(0)");
   if (!first) // the rows may be committed already
-    return tl::make_unexpected(first.error().is_session_lost()
-                                   && !session_.on.in_transaction()
-                                 ? sql::unknown_after(first.error())
-                                 : first.error());
+    return std::unexpected(first.error().is_session_lost()
+                               && !session_.on.in_transaction()
+                             ? sql::unknown_after(first.error())
+                             : first.error());
   return ids_in_turn(first->rows->at(0, 0),
                      first->rows->at(0, 1).as_integer().value_or(1), rows);
 }
@@ -329,7 +331,7 @@ void connection::roll_back() noexcept {
 expected<time_point> connection::clock() {
   auto asked = execute("SELECT UTC_TIMESTAMP(6)", {});
   if (!asked)
-    return tl::make_unexpected(asked.error());
+    return std::unexpected(asked.error());
   if (const auto t = asked->rows->at(0, 0).as_time())
     return *t;
   return refuse(errc::statement, "the server's clock cannot be read");

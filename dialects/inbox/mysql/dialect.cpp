@@ -116,7 +116,7 @@ expected<shared_statements> dialect::build(const subscription& s,
                   .and_then([&] { return check_fifo_level(s.description); })
                   .and_then([&] { return check_key_order(s); })
                   .and_then([&] {
-                    return level(s.description).map([](const auto&) {});
+                    return level(s.description).transform([](const auto&) {});
                   }),
      .put_claims = [&](statement_set& to) { put_claims(to, *this, indexes); },
      .how = spell(*this, s.description)});
@@ -139,7 +139,8 @@ expected<statement> dialect::insert(const table& t,
                                     std::size_t rows) const {
   return sql::insert(*this, t, columns, rows,
                      {.defaults = " () VALUES ()", .returns_ids = false})
-    .map([&](statement made) { return returning_id(std::move(made), t); });
+    .transform(
+      [&](statement made) { return returning_id(std::move(made), t); });
 }
 
 /// The server refuses a key that is there, and no statement of its own leaves
@@ -148,7 +149,7 @@ expected<statement> dialect::insert(const table& t,
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
-  return insert(t, columns, 1).map([&](statement s) {
+  return insert(t, columns, 1).transform([&](statement s) {
     auto made = sql::insert_unique(*this, t, std::move(s), {.now = now(t)},
                                    spell(*this, t).history, not_leased(t),
                                    " LOCK IN SHARE MODE");

@@ -37,7 +37,7 @@ failure may_be_written(failure why) {
 
 expected<ids> write_one(lent_session& on, const table& to,
                         const new_rows& row) {
-  return write(on, to, row).map_error([&on](failure why) {
+  return write(on, to, row).transform_error([&on](failure why) {
     if (on.has_ended(why))
       return ended(why);
     return on.has_inserted() ? sql::maybe_stored(why)
@@ -76,12 +76,12 @@ expected<void> open_savepoint(lent_session& on) {
 template <class Work>
 auto in_savepoint(lent_session& on, Work work) -> decltype(work()) {
   if (auto opened = open_savepoint(on); !opened)
-    return tl::make_unexpected(std::move(opened.error()));
+    return std::unexpected(std::move(opened.error()));
   auto done = work();
   if (!done)
-    return tl::make_unexpected(take_back(on, done.error()));
+    return std::unexpected(take_back(on, done.error()));
   if (const auto kept = on.run("RELEASE SAVEPOINT inbox_enqueue"); !kept)
-    return tl::make_unexpected(take_back(on, kept.error()));
+    return std::unexpected(take_back(on, kept.error()));
   return done;
 }
 
@@ -97,8 +97,7 @@ auto with_own_settings(lent_session& on, Work work) -> decltype(work()) {
   const auto left = on.leave();
   if (left || (!done && done.error().is_session_lost()))
     return done;
-  return tl::make_unexpected(done ? sql::maybe_stored(left.error())
-                                  : left.error());
+  return std::unexpected(done ? sql::maybe_stored(left.error()) : left.error());
 }
 
 /// Adds rows by `write_one` or `write_all`, with the session set up for them
@@ -107,7 +106,8 @@ expected<ids> add(::sql::Connection& in, const table& to, const new_rows& rows,
                   decltype(write_all)& by) {
   lent_session on{in};
   return with_own_settings(on, [&] { return by(on, to, rows); })
-    .map_error([&to](failure why) { return of_insert(std::move(why), to); });
+    .transform_error(
+      [&to](failure why) { return of_insert(std::move(why), to); });
 }
 
 /// MariaDB has MySQL's name for it since 11.1.
@@ -127,7 +127,7 @@ expected<row_id> enqueue(::sql::Connection& in, const table& to,
                          const new_rows& row) {
   const auto by = wants_transaction(to) || row.debounces ? write_all
                                                          : write_one;
-  return add(in, to, row, *by).map([](ids made) {
+  return add(in, to, row, *by).transform([](ids made) {
     return std::move(made.front());
   });
 }
@@ -142,7 +142,7 @@ enqueue_many(::sql::Connection& in, const table& to, const new_rows& rows) {
 expected<row_id> enqueue(::sql::Connection& in, const subscription& queue,
                          const new_row& row, time_point now) {
   return detail::enqueue(in, queue.description, rows_of(queue, {&row, 1}, now))
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<std::vector<row_id>> enqueue_many(::sql::Connection& in,
@@ -150,7 +150,7 @@ expected<std::vector<row_id>> enqueue_many(::sql::Connection& in,
                                            std::span<const new_row> rows,
                                            time_point now) {
   return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now))
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 /// No variable shows a level that SET TRANSACTION has chosen, so the session

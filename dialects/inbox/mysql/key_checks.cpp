@@ -23,7 +23,7 @@ expected<shared_rows> read_catalog(const sql::check_context& context,
     .execute(select + " WHERE table_schema = COALESCE(?, DATABASE())"
                + " AND table_name = ?" + rest,
              values)
-    .map([](const execution& result) { return result.rows; });
+    .transform([](const execution& result) { return result.rows; });
 }
 
 std::string alter_table(const sql::check_context& context) {

@@ -58,7 +58,7 @@ public:
     std::vector<settled> answers;
     for (const auto& batch : sql::gather(sql::writes_of(rows, answers)))
       if (const auto done = write_once(batch); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     std::vector<bool> found;
     found.reserve(answers.size());
     for (const auto& answer : answers)
@@ -71,7 +71,7 @@ public:
         || !is_one_statement(batch.rows.front().lead()))
       return in_transaction(batch);
     // A single statement commits by itself, even if its reply never arrives.
-    return write_once(batch.rows.front()).map_error([&](failure why) {
+    return write_once(batch.rows.front()).transform_error([&](failure why) {
       return on_.on.is_lost() ? sql::unknown_after(why) : why;
     });
   }
@@ -89,8 +89,7 @@ public:
   void report(const row_batch& batch, settled::how went, const failure& why) {
     answers_.put(batch.rows, went, why);
     if (batch.claims)
-      result_.claim = tl::make_unexpected(
-        sql::of_event(why, set_, event::claim));
+      result_.claim = std::unexpected(sql::of_event(why, set_, event::claim));
   }
 
 private:
@@ -103,7 +102,7 @@ private:
     // leases.
     if (done && batch.claims)
       done = claim_rows(on_, with_, *request_.claim, now_)
-               .map([this](claimed_rows rows) {
+               .transform([this](claimed_rows rows) {
                  result_.claim = std::move(rows);
                });
     if (done)
@@ -125,11 +124,11 @@ private:
   template <class Steps>
   expected<void> all_or_none(Steps steps) {
     if (auto begun = on_.on.run("SAVEPOINT one_group"); !begun)
-      return tl::make_unexpected(begun.error());
+      return std::unexpected(begun.error());
     auto done = steps();
     if (!done && !ends_transaction(done.error()))
       if (auto undone = on_.on.run("ROLLBACK TO SAVEPOINT one_group"); !undone)
-        return tl::make_unexpected(undone.error());
+        return std::unexpected(undone.error());
     return done;
   }
 
@@ -179,13 +178,13 @@ private:
     const auto lock = what == event::extend ? event::try_lock : event::held;
     const auto held = send(set_.at(lock).front(), g.lead(), ids_of(g));
     if (!held)
-      return tl::make_unexpected(held.error());
+      return std::unexpected(held.error());
     auto ids = sql::column_of(*held->rows, 0);
     std::ranges::sort(ids, sql::id_comes_first);
     auto done = ids.empty()              ? expected<void>{}
                 : set_.checks_hold(what) ? write_all(g.lead(), ids)
                                          : write_guarded(g.lead(), ids);
-    return done.map([&] { answers_.end(g, ids); });
+    return done.transform([&] { answers_.end(g, ids); });
   }
 
   expected<void> write_all(const row_write& lead,
@@ -193,7 +192,7 @@ private:
     for (const auto& s : set_.at(lead.what)) {
       const auto done = send(s, lead, ids);
       if (!done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
       if (done->affected != ids.size())
         return refuse(
           errc::statement,
@@ -212,10 +211,10 @@ private:
     for (const auto& id : ids)
       for (const auto& s : set_.at(lead.what))
         if (auto done = send(s, lead, {&id, 1}); !done)
-          return tl::make_unexpected(done.error());
+          return std::unexpected(done.error());
     for (const auto& s : set_.at(event::clear_lease))
       if (auto done = send(s, lead, ids); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     return {};
   }
 
@@ -226,7 +225,7 @@ private:
       for (const auto& s : set_.at(r.what)) {
         const auto done = send(s, r, {&r.id, 1});
         if (!done)
-          return tl::make_unexpected(done.error());
+          return std::unexpected(done.error());
         is_hit = done->affected > 0;
       }
       answers_.end(r, is_hit);
@@ -237,7 +236,7 @@ private:
   expected<void> write_at_once(const statement_batch& g, const statement& s) {
     auto done = send(s, g.lead(), ids_of(g));
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
     if (!done->rows) {
       answers_.end(g.lead(), done->affected > 0);
       return {};

@@ -35,7 +35,7 @@ auto guarded(F call) -> decltype(call()) {
   try {
     return call();
   } catch (const std::exception& e) {
-    return tl::make_unexpected(to_failure(e, {}));
+    return std::unexpected(to_failure(e, {}));
   }
 }
 
@@ -60,14 +60,14 @@ expected<void> lent_session::enter() {
     };
     auto found = check_server(told->at(0, 0).as_text().value_or(""));
     if (!found)
-      return tl::make_unexpected(std::move(found.error()));
+      return std::unexpected(std::move(found.error()));
     peer_ = std::move(*found);
     peer_.largest_packet = static_cast<std::uint64_t>(number(1));
     ends_at_lock_waits_ = number(2) != 0;
     const auto before = told->at(0, 3).as_text().value_or("");
     if (before.empty())
       return {};
-    return run("SET NAMES utf8mb4, " + library_settings()).map([&] {
+    return run("SET NAMES utf8mb4, " + library_settings()).transform([&] {
       speak_as_before_ = before;
     });
   });
@@ -111,7 +111,7 @@ lent_session::run_one(const statement& what, const std::string& text,
     const auto converted = with_long_texts(text, values);
     return prepare(converted ? *converted : text)
       .and_then([&] { return bind(values); })
-      .map([&] { return answer_of(what, values, of); });
+      .transform([&] { return answer_of(what, values, of); });
   });
 }
 
@@ -121,7 +121,7 @@ lent_session::run_plain(const std::string& text,
   return guarded([&] {
     return prepare(with_long_texts(text, values).value_or(text))
       .and_then([&] { return bind(values); })
-      .map([&] {
+      .transform([&] {
         if (!prepared_->execute())
           return std::vector<value>{};
         const result_ptr rows{prepared_->getResultSet()};
@@ -153,7 +153,7 @@ expected<void> lent_session::prepare(const std::string& text) {
     done = run("DO LAST_INSERT_ID(0)").and_then([&] {
       return prepare_text(*substitute_);
     });
-  return done.map([&] { requested_ = text; });
+  return done.transform([&] { requested_ = text; });
 }
 
 bool lent_session::has_ended(const failure& why) const noexcept {

@@ -58,7 +58,7 @@ auto link::guarded(F call) -> decltype(call()) {
   {
     const std::lock_guard lock{guard_};
     if (is_interrupted_)
-      return tl::make_unexpected(ended("the connection was interrupted"));
+      return std::unexpected(ended("the connection was interrupted"));
     is_calling_ = true;
   }
   const auto done = [this] {
@@ -71,7 +71,7 @@ auto link::guarded(F call) -> decltype(call()) {
     return result;
   } catch (const std::exception& e) {
     done();
-    return tl::make_unexpected(caught(e));
+    return std::unexpected(caught(e));
   }
 }
 
@@ -120,9 +120,9 @@ void link::lose(const failure& why) {
 
 expected<void> link::usable() const {
   if (!client_)
-    return tl::make_unexpected(ended("the connection was never opened"));
+    return std::unexpected(ended("the connection was never opened"));
   if (is_lost())
-    return tl::make_unexpected(ended("the connection was lost earlier"));
+    return std::unexpected(ended("the connection was lost earlier"));
   return {};
 }
 
@@ -138,10 +138,10 @@ expected<server> link::log_in(const server_rules& rules) {
     client_ = open_client(where_, bounds_);
     plain_.reset(client_->createStatement());
   } catch (const std::exception& e) {
-    return tl::make_unexpected(login_failure(e, where_));
+    return std::unexpected(login_failure(e, where_));
   }
   auto found = set_up(*this, where_, rules).and_then([this](server peer) {
-    return identify().map([&peer] { return std::move(peer); });
+    return identify().transform([&peer] { return std::move(peer); });
   });
   if (!found) {
     auto why = found.error();
@@ -152,7 +152,7 @@ expected<server> link::log_in(const server_rules& rules) {
     else if (why.code() == errc::connection_lost)
       why = failure{errc::connect, why.message()}.with_native(why.native());
     lose(why);
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   }
   peer_ = *found;
   return found;
@@ -163,7 +163,7 @@ expected<server> link::log_in(const server_rules& rules) {
 expected<void> link::identify() {
   auto name = make_identity_lock();
   if (const auto locked = run("DO GET_LOCK('" + name + "', 0)"); !locked)
-    return is_lost() ? tl::make_unexpected(locked.error()) : expected<void>{};
+    return is_lost() ? std::unexpected(locked.error()) : expected<void>{};
   const std::lock_guard lock{guard_};
   identity_lock_ = std::move(name);
   return {};
@@ -181,7 +181,10 @@ expected<void> link::take_back() {
   };
   if (const auto change = lock_limit_.take_change(peer_);
       ready && !change.empty())
-    ready = set(change).or_else([this](const failure& why) { lose(why); });
+    ready = set(change).transform_error([this](failure why) {
+      lose(why);
+      return why;
+    });
   if (!ready || commits_each_ || in_transaction_)
     return ready;
   commits_each_ = true;
@@ -191,7 +194,7 @@ expected<void> link::take_back() {
 template <class F>
 expected<answer> link::within_lock_limit(std::string_view text, F run) {
   if (auto ready = take_back(); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   const auto changed = lock_limit_.without_waiting(text, peer_);
   const auto sent = changed ? std::string_view{*changed} : text;
   const auto begun = std::chrono::steady_clock::now();
@@ -219,7 +222,7 @@ expected<prepared*> link::prepare(std::string_view text) {
   if (const auto found = prepared_.find(text); found != prepared_.end())
     return &found->second;
   if (auto ready = take_back(); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   if (prepared_.size() >= most_prepared)
     prepared_.clear();
   return guarded([&]() -> expected<prepared*> {
@@ -272,7 +275,7 @@ void link::forget(std::string_view text) {
 expected<void> link::pause(duration span) {
   std::unique_lock lock{guard_};
   if (interrupted_.wait_for(lock, span, [this] { return is_interrupted_; }))
-    return tl::make_unexpected(ended("the connection was interrupted"));
+    return std::unexpected(ended("the connection was interrupted"));
   return {};
 }
 

@@ -7,10 +7,10 @@ expected<void> link::begin(std::string_view level) {
   if (!level.empty())
     if (auto set = run("SET TRANSACTION ISOLATION LEVEL " + std::string{level});
         !set)
-      return tl::make_unexpected(set.error());
+      return std::unexpected(set.error());
   auto begun = run("START TRANSACTION");
   if (!begun)
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
   in_transaction_ = true;
   return {};
 }
@@ -20,7 +20,7 @@ expected<void> link::end_transaction(std::string_view text) {
   if (done)
     return {};
   auto why = is_lost() ? sql::unknown_after(done.error()) : done.error();
-  return tl::make_unexpected(std::move(why).at("COMMIT"));
+  return std::unexpected(std::move(why).at("COMMIT"));
 }
 
 expected<void> link::commit() {

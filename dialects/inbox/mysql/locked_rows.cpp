@@ -26,7 +26,8 @@ expected<bool> can_refuse_to_wait(link& on) {
   return on
     .run(
       "SELECT version() LIKE '%MariaDB%' AND @@innodb_rollback_on_timeout = 0")
-    .map([](const answer& a) { return a.rows->at(0, 0).as_integer() == 1; });
+    .transform(
+      [](const answer& a) { return a.rows->at(0, 0).as_integer() == 1; });
 }
 
 /// Single rows wait for locks, meet a foreign key in claim order, and need no
@@ -43,7 +44,7 @@ expected<bool> delete_all(session& on, const statement& how,
     const auto some = ids.subspan(at, std::min(most_acks, ids.size() - at));
     const auto done = on.run(how, {.of = of, .now = {}, .ids = some});
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
     if (done->affected != some.size())
       return false;
   }
@@ -56,7 +57,7 @@ expected<bool> is_keyed_by_id(link& on, const table& t) {
   return on
     .run("SHOW INDEX FROM " + speaks.quote_table(t.name())
          + " WHERE Key_name = 'PRIMARY'")
-    .map([&](const answer& key) {
+    .transform([&](const answer& key) {
       return key.rows->size() == 1
              && key.rows->at(0, column_name).as_octets() == t.id().name;
     });
@@ -79,7 +80,7 @@ expected<std::optional<statement>> find_ack_of_many(link& on,
   w.text(" FORCE INDEX (PRIMARY)").where({sql::has_id_in_list(t)});
   return can_refuse_to_wait(on)
     .and_then([&](bool can) { return can ? is_keyed_by_id(on, t) : false; })
-    .map(
+    .transform(
       [&](bool may) { return may ? std::optional{w.finish()} : std::nullopt; });
 }
 
@@ -92,13 +93,12 @@ expected<bool> ack_together(session& on, const statement& ack_of_many,
   if (ids.size() < fewest_acks)
     return false;
   if (auto begun = on.on.run("SAVEPOINT inbox_acks"); !begun)
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
   auto all = delete_all(on, ack_of_many, request.statements->of(), ids);
   if (all ? *all : !may_go_singly(all.error().code()))
     return all;
-  return on.on.run("ROLLBACK TO SAVEPOINT inbox_acks").map([](const auto&) {
-    return false;
-  });
+  return on.on.run("ROLLBACK TO SAVEPOINT inbox_acks")
+    .transform([](const auto&) { return false; });
 }
 
 } // namespace inbox::mysql

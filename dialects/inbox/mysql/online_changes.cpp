@@ -44,7 +44,7 @@ read_index_parts(const index_request& request) {
       + from_catalog("columns", request.table),
     {});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto& text = request.index.definition;
   std::vector<index_part> parts;
   for (auto& name : split_sql(text.substr(1, text.rfind(')') - 1), ','))
@@ -119,7 +119,7 @@ expected<index_plan> online_changes::plan(const index_request& request) const {
   const auto state = read_index_state(request.link, request.index,
                                       list_indexes(request.table), "1");
   if (!state)
-    return tl::make_unexpected(state.error());
+    return std::unexpected(state.error());
   if (state->is == index_state::kind::valid)
     return index_plan{};
   const auto table = request.sql.quote_table(request.table);
@@ -127,10 +127,11 @@ expected<index_plan> online_changes::plan(const index_request& request) const {
   if (state->is == index_state::kind::invalid)
     return watched_plan("ALTER TABLE " + table + " ALTER INDEX " + name
                         + " /*M! NOT IGNORED */ /*!80000 VISIBLE */");
-  return read_index_parts(request).map([&](std::vector<index_part> parts) {
-    return creation_plan(request.index, name + " ON " + table,
-                         std::move(parts));
-  });
+  return read_index_parts(request).transform(
+    [&](std::vector<index_part> parts) {
+      return creation_plan(request.index, name + " ON " + table,
+                           std::move(parts));
+    });
 }
 
 /// The name of a lock belongs to the whole server, and has 64 characters.

@@ -34,10 +34,10 @@ std::string md5_in_hex(std::string_view text) {
 expected<void> set_permit_prefix(inbox::connection& link) {
   const auto found = link.execute("SELECT LOWER(DATABASE())", {});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto hash = md5_in_hex(found->rows->at(0, 0).as_octets().value_or(""));
   return link.execute("SET @inbox_permits = 'inbox." + hash + ".'", {})
-    .map([](const execution&) {});
+    .transform([](const execution&) {});
 }
 
 std::string permit_name(std::int64_t number) {
@@ -131,7 +131,7 @@ inbox::pool make_pool(std::string_view url, const pool_settings& settings,
                       const std::optional<dialect_words>& speaks) {
   auto where = read_address(url);
   if (!where)
-    return {tl::make_unexpected(where.error()), settings.size};
+    return {std::unexpected(where.error()), settings.size};
   where->login.read_from(settings.password);
   return {shared_database{std::make_shared<const database>(
             std::move(*where), settings.sessions, speaks)},

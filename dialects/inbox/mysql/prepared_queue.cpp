@@ -52,7 +52,7 @@ expected<void> check_type(const table_column& c, const column_facts& seen) {
 expected<std::string> index_found_by(link& on, const std::string& query) {
   if (query.empty())
     return std::string{};
-  return on.run(query).map([](const answer& found) {
+  return on.run(query).transform([](const answer& found) {
     return std::string{found.rows->size() == 0
                          ? std::string_view{}
                          : found.rows->at(0, 0).as_octets().value_or("")};
@@ -68,9 +68,10 @@ prepared_queue::make(link& on, const shared_statements& statements) {
                  .and_then([&] { return made.read_times(on); })
                  .and_then([&] { return made.find_index(on); })
                  .and_then([&] { return find_ack_of_many(on, *statements); })
-                 .map([&](auto ack) { made.ack_of_many_ = std::move(ack); });
+                 .transform(
+                   [&](auto ack) { made.ack_of_many_ = std::move(ack); });
   if (!known)
-    return tl::make_unexpected(known.error());
+    return std::unexpected(known.error());
   return made;
 }
 
@@ -82,7 +83,7 @@ expected<void> prepared_queue::read_columns(link& on) {
   on.forget(text); // the table may have changed since
   const auto how = on.prepare(text);
   if (!how)
-    return tl::make_unexpected(how.error());
+    return std::unexpected(how.error());
   const auto& columns = (*how)->columns;
   for (std::size_t i = 0; i < t.claimed().size() && i < columns.size(); ++i) {
     const auto& c = t.claimed()[i];
@@ -104,7 +105,7 @@ expected<void> prepared_queue::read_times(link& on) {
     return {};
   const auto found = on.run(query);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto& rows = found->rows;
   for (std::size_t i = 0; i < rows->size(); ++i) {
     const auto name = rows->at(i, 0).to_display();
@@ -125,20 +126,20 @@ expected<void> prepared_queue::find_index(link& on) {
   const auto& t = set_->description();
   const auto name = index_found_by(on, speaks().find_claim_index(t));
   if (!name)
-    return tl::make_unexpected(name.error());
+    return std::unexpected(name.error());
   const bool is_ordered = sql::is_ordered(set_->of());
   const auto key = index_found_by(on,
                                   is_ordered ? speaks().find_key_index(t) : "");
   if (!key)
-    return tl::make_unexpected(key.error());
+    return std::unexpected(key.error());
   const auto id = index_found_by(on, speaks().find_id_index(t));
   if (!id)
-    return tl::make_unexpected(id.error());
+    return std::unexpected(id.error());
   id_index_ = *id;
   const auto obstacle = index_found_by(
     on, id->empty() ? "" : find_settings_against_join);
   if (!obstacle)
-    return tl::make_unexpected(obstacle.error());
+    return std::unexpected(obstacle.error());
   const claim_indexes indexes{
     .claim = *name, .key = *key, .id = obstacle->empty() ? *id : ""};
   if (is_ordered)
@@ -146,7 +147,7 @@ expected<void> prepared_queue::find_index(link& on) {
   if (const auto* turns = set_->turns()) {
     const auto found = on.run(turns->index.find);
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     auto of_turns = indexes;
     of_turns.claim = found->rows->size() > 0 ? sql::turn_index_name(t) : "";
     turn_claim_ = turns_of(speaks(), set_->of(), of_turns).claim;
@@ -154,7 +155,7 @@ expected<void> prepared_queue::find_index(link& on) {
   if (claim_index_name(t).empty())
     return {};
   index_ = *name;
-  return speaks().build(set_->of(), indexes).map([this](auto walking) {
+  return speaks().build(set_->of(), indexes).transform([this](auto walking) {
     walking_ = std::move(walking);
   });
 }
@@ -167,7 +168,7 @@ statement prepared_queue::resumed_claim(std::uint32_t wanted) const {
 expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& table) {
   return on.execute("SHOW CREATE TABLE " + speaks().quote_table(table), {})
-    .map([](const execution& shown) {
+    .transform([](const execution& shown) {
       std::string text{shown.rows->at(0, 1).as_octets().value_or("")};
       // The next id changes with every insert.
       if (const auto at = text.find(" AUTO_INCREMENT="); at != text.npos)

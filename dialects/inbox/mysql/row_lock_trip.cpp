@@ -35,7 +35,7 @@ public:
     });
     if (!done)
       on_.on.roll_back();
-    return done.map([&] { return std::move(results_); });
+    return done.transform([&] { return std::move(results_); });
   }
 
   expected<claimed_rows> claim() {
@@ -61,13 +61,13 @@ private:
     const auto& many = with_.ack_of_many();
     const auto acked = many ? ack_together(on_, *many, request_) : false;
     if (!acked)
-      return tl::make_unexpected(acked.error());
+      return std::unexpected(acked.error());
     for (const auto& s : request_.settlements) {
       auto is_hit = *acked && s.what == event::ack
                       ? true
                       : write_row(on_, with_, s, now_);
       if (!is_hit)
-        return tl::make_unexpected(is_hit.error());
+        return std::unexpected(is_hit.error());
       results_.push_back({s.delivery, *is_hit ? how::done : how::lost, {}, {}});
     }
     return {};
@@ -79,12 +79,12 @@ private:
       // ours.
       const auto level = dialect{product::mysql}.level(set_.description());
       if (auto begun = on_.on.begin(level.value_or("")); !begun)
-        return tl::make_unexpected(begun.error());
+        return std::unexpected(begun.error());
     }
     auto rows = claim_rows(on_, with_, *request_.claim, now_);
     if (rows && set_.of().transactional && (*rows).rows->size() > 0)
       if (auto kept = on_.on.run(sql::before_handler); !kept)
-        return tl::make_unexpected(kept.error());
+        return std::unexpected(kept.error());
     return rows;
   }
 

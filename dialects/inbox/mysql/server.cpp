@@ -50,7 +50,7 @@ expected<server> check_server(std::string_view version,
                               const server_rules& rules) {
   if (rules.accepts)
     if (auto accepted = rules.check(version); !accepted)
-      return tl::make_unexpected(accepted.error());
+      return std::unexpected(accepted.error());
   // Some MariaDBs put the number of an old MySQL in front, for the sake of old
   // clients.
   if (version.starts_with("5.5.5-"))

@@ -38,12 +38,12 @@ expected<claimed_rows> write_leases(session& on, prepared_queue& with,
   values.ids = ids;
   const auto done = on.run(texts[0], values);
   if (!done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   if (done->changed == ids.size())
     return claimed;
   auto leased = on.run(texts[1], values);
   if (!leased)
-    return tl::make_unexpected(leased.error());
+    return std::unexpected(leased.error());
   const auto& found = leased->rows;
   if (found->size() == 0) // a claim of no rows would tell nobody why
     return refuse(errc::statement,
@@ -62,7 +62,7 @@ expected<bool> take_turn(session& on, const statement_set& set) {
   const auto taken = on.run(set.at(event::guard).front(),
                             {.of = set.of(), .now = {}});
   if (!taken)
-    return tl::make_unexpected(sql::of_event(taken.error(), set, event::guard));
+    return std::unexpected(sql::of_event(taken.error(), set, event::guard));
   on.has_turn = sql::says_yes(taken->rows->at(0, 0));
   return on.has_turn;
 }
@@ -102,7 +102,7 @@ session::queue_of(const shared_statements& statements) {
     return &found->second;
   auto made = prepared_queue::make(on, statements);
   if (!made)
-    return tl::make_unexpected(made.error());
+    return std::unexpected(made.error());
   if (const auto& jobs = statements->description();
       jobs.kind() == form::lease) {
     const dialect names{on.peer().which};
@@ -141,7 +141,7 @@ expected<void> end_handler(link& on, event what) {
     return {};
   constexpr int no_savepoint = 1305;
   if (number_of(done.error()) != no_savepoint)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   return refuse(errc::conflict, "the server has rolled back the handler's "
                                 "transaction, as it does after a deadlock");
 }
@@ -156,7 +156,7 @@ expected<bool> write_row(session& on, prepared_queue& with, const settlement& s,
   for (const auto& text : set.at(s.what)) {
     const auto done = on.run(text, values);
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
     // A statement of the service's own may change other rows than this one, or
     // none.
     is_hit = !set.checks_hold(s.what)
@@ -179,7 +179,7 @@ expected<claimed_rows> fetch_rows(session& on, prepared_queue& with,
         auto rows = on.run(set.at(event::fetch).front(),
                            {.of = set.of(), .now = now, .ids = {&id, 1}});
         if (!rows)
-          return tl::make_unexpected(rows.error());
+          return std::unexpected(rows.error());
         read.push_back(std::move(rows->rows));
       }
       return read;
@@ -267,7 +267,7 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                         .skipped = order.skipped.get()};
   const auto has_turn = take_turn(on, set);
   if (!has_turn)
-    return tl::make_unexpected(has_turn.error());
+    return std::unexpected(has_turn.error());
   const auto select = [&] {
     return *has_turn ? select_jobs(on, with, order, values)
                      : answer{.rows = std::make_shared<row_set>()};
@@ -276,7 +276,7 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
                  ? select_after_wait(on, set.of(), select)
                  : select();
   if (!found)
-    return tl::make_unexpected(sql::of_event(found.error(), set, event::claim));
+    return std::unexpected(sql::of_event(found.error(), set, event::claim));
   auto claimed = sql::claim_result(set, order, text.limit,
                                    std::move(found->rows), now);
   for (const auto next : set.after_claim()) {
@@ -285,7 +285,7 @@ expected<claimed_rows> claim_rows(session& on, prepared_queue& with,
     auto done = next == event::fetch ? fetch_rows(on, with, now, claimed)
                                      : write_leases(on, with, claimed, values);
     if (!done)
-      return tl::make_unexpected(sql::of_event(done.error(), set, next));
+      return std::unexpected(sql::of_event(done.error(), set, next));
     claimed = std::move(*done);
   }
   return claimed;

@@ -50,7 +50,7 @@ expected<server> find_out(link& on, const server_rules& rules) {
                      "'wsrep_provider', 'group_replication_group_name', "
                      "'group_replication_single_primary_mode')");
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   const auto& rows = told->rows;
   auto found = check_server(setting(*rows, "version"), rules);
   if (!found)
@@ -88,7 +88,7 @@ std::string mariadb_settings(const session_settings& bounds) {
 expected<void> check_encryption(link& on) {
   auto told = on.run("SHOW SESSION STATUS LIKE 'Ssl_cipher'");
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   if (!setting(*told->rows, "Ssl_cipher").empty())
     return {};
   return refuse(errc::connect,
@@ -103,7 +103,7 @@ expected<void> apply_settings(link& on, product which,
     texts.push_back(mariadb_settings(on.bounds()));
   for (const auto& text : texts)
     if (auto done = on.run(text); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   return {};
 }
 
@@ -116,7 +116,7 @@ expected<void> wait_for_other_nodes(link& on, std::string_view cluster) {
            : "/*!80014 SET group_replication_consistency = "
              "IF(@@group_replication_consistency LIKE '%AFTER', "
              "'BEFORE_AND_AFTER', 'BEFORE') */")
-    .map([](const answer&) {});
+    .transform([](const answer&) {});
 }
 
 } // namespace
@@ -128,15 +128,15 @@ expected<server> set_up(link& on, const address& where,
   if (!found)
     return found;
   if (auto done = apply_settings(on, found->which, rules); !done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   if (where.tls)
     if (auto done = check_encryption(on); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   if (where.single_writer)
     found->cluster = {};
   if (!found->cluster.empty())
     if (auto done = wait_for_other_nodes(on, found->cluster); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   if (auto warning = tls_warning(where, found->offers_tls,
                                  loaded_client_library().vendor))
     found->facts.notes.push_back(std::move(*warning));

@@ -90,12 +90,12 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
   const value twice[] = {value{use.is_queue}, schema, name, schema, name};
   const auto columns = p.on.execute(columns_query, twice);
   if (!columns)
-    return tl::make_unexpected(columns.error());
+    return std::unexpected(columns.error());
   if (columns->rows->size() == 0)
     return missing_table(which);
   const auto told = p.on.execute(table_query, once);
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   table_facts facts{columns_from(*columns->rows, types),
                     judge(*told->rows, which, use)};
   if (use.is_queue)

@@ -15,7 +15,7 @@ namespace {
 /// The server closes a connection whose protocol line exceeds 4096 bytes.
 constexpr std::size_t longest_subject = 3000;
 
-tl::unexpected<failure> invalid_url(const std::string& why) {
+std::unexpected<failure> invalid_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the NATS URL " + why);
 }
 
@@ -68,7 +68,7 @@ expected<address> address_of(const broker_url& url) {
   return url
     .allow_only({"ca_file", "cert_file", "key_file", "credentials_file"})
     .and_then([&] { return read_servers(url.hosts, result); })
-    .map([&] { return result; });
+    .transform([&] { return result; });
 }
 
 } // namespace

@@ -184,7 +184,7 @@ std::string connection::last_error() const {
   return text == nullptr ? "" : text;
 }
 
-tl::unexpected<failure> connection::error(natsStatus status) const {
+std::unexpected<failure> connection::error(natsStatus status) const {
   auto text = description_ + ": " + error_text(status);
   if (const auto reported = last_error(); !reported.empty())
     text += " (" + reported + ")";

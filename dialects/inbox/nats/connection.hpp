@@ -84,7 +84,7 @@ public:
   std::string last_error() const;
 
   /// Describes the call that has just failed in this thread.
-  tl::unexpected<failure> error(natsStatus status) const;
+  std::unexpected<failure> error(natsStatus status) const;
 
 private:
   handle<natsConnection> handle_;

@@ -106,7 +106,7 @@ expected<void> pull_consumer::bind() {
     return server_.error(status);
   const auto info = find_or_create();
   if (!info)
-    return tl::make_unexpected(info.error());
+    return std::unexpected(info.error());
   const auto allowed = (*info)->Config->MaxRequestMaxBytes;
   max_bytes_ = std::min(detail::max_batch_bytes,
                         allowed > 0 ? static_cast<std::size_t>(allowed)
@@ -183,12 +183,12 @@ expected<void> pull_consumer::fetch(std::size_t limit, duration wait) {
   while (has_more && server_.has_messages())
     has_more = take({});
   if (has_more && fetched_.size() == before)
-    has_more = request(limit, wait).map([] { return true; });
+    has_more = request(limit, wait).transform([] { return true; });
   else
     limit = 0;
   for (; limit > 0 && has_more == true; --limit)
     has_more = take(wait + reply_margin);
-  return has_more.map([](bool) {});
+  return has_more.transform([](bool) {});
 }
 
 expected<void> pull_consumer::recover(duration wait) {
@@ -199,7 +199,7 @@ expected<void> pull_consumer::recover(duration wait) {
     return fetched;
   const auto info = find_or_create();
   if (!info)
-    return tl::make_unexpected(info.error());
+    return std::unexpected(info.error());
   const auto redelivered = static_cast<std::size_t>(std::distance(
     fetched_.begin(), fetched_.upper_bound(backlog_->last_sequence)));
   if (redelivered >= backlog_->count || now >= backlog_->deadline
@@ -214,7 +214,7 @@ expected<std::vector<outgoing>> pull_consumer::next(std::size_t limit,
   returned_ = 0;
   if (backlog_ || fetched_.empty())
     if (auto done = backlog_ ? recover(wait) : fetch(limit, wait); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   std::vector<outgoing> batch;
   for (const auto& [sequence, message] : fetched_) {
     if (backlog_ || batch.size() == limit)

@@ -130,7 +130,7 @@ send_result batch_publisher::publish(const outgoing& message,
                   "the message and its headers exceed the max_payload of NATS, "
                     + std::to_string(limit) + " bytes");
   missed_reply_ = true;
-  return failed(send_status::unknown, server_.error(status).value().message());
+  return failed(send_status::unknown, server_.error(status).error().message());
 }
 
 std::string batch_publisher::collect(progress& batch,
@@ -145,7 +145,7 @@ std::string batch_publisher::collect(progress& batch,
     } else if (status == NATS_NO_RESPONDERS) {
       --batch.outstanding;
     } else if (status != NATS_TIMEOUT) {
-      return server_.error(status).value().message();
+      return server_.error(status).error().message();
     } else if (stop.stop_requested()) {
       return "stopped before NATS acknowledged the message";
     } else if (std::chrono::steady_clock::now() >= batch.deadline) {

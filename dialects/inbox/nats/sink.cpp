@@ -44,7 +44,7 @@ public:
       if (const auto valid = check_subject(topic, false); !valid)
         return refuse(errc::no_route, valid.error().message());
       if (const auto stream = server.find_stream(topic); !stream)
-        return tl::make_unexpected(stream.error());
+        return std::unexpected(stream.error());
     }
     return {};
   }
@@ -72,7 +72,7 @@ private:
 
 expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
-  return read_address(url).map([&](address target) -> shared_sink {
+  return read_address(url).transform([&](address target) -> shared_sink {
     return std::make_shared<jetstream_sink>(std::move(target),
                                             settings.timeout);
   });

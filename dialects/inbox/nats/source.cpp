@@ -21,7 +21,7 @@ public:
     if (limit == 0 || stop.stop_requested())
       return {};
     if (auto connected = connect(); !connected)
-      return tl::make_unexpected(connected.error());
+      return std::unexpected(connected.error());
     const auto start = clock::now();
     for (auto left = wait;;) {
       auto batch = consumer_->next(limit, std::min<duration>(left, wait_slice));
@@ -52,7 +52,7 @@ public:
                               .fields = {}});
         return server.find_stream(settings_.topic);
       })
-      .map([](const std::string&) {});
+      .transform([](const std::string&) {});
   }
 
   std::vector<log_entry> take_notices() override {
@@ -66,7 +66,8 @@ private:
     if (consumer_)
       return {};
     auto fresh = std::make_unique<pull_consumer>(settings_);
-    return fresh->open(target_).map([&] { consumer_ = std::move(fresh); });
+    return fresh->open(target_).transform(
+      [&] { consumer_ = std::move(fresh); });
   }
 
   address target_;
@@ -91,7 +92,7 @@ expected<shared_source> make_source(std::string_view url,
                   "- and _");
   return check_subject(settings.topic, true)
     .and_then([&] { return read_address(url); })
-    .map([&](address target) -> shared_source {
+    .transform([&](address target) -> shared_source {
       return std::make_shared<jetstream_source>(std::move(target), settings);
     });
 }

@@ -65,7 +65,7 @@ bool is_port(std::string_view text) {
   return text.find_first_not_of("0123456789,") == text.npos;
 }
 
-tl::unexpected<failure> unreadable(const std::string& url) {
+std::unexpected<failure> unreadable(const std::string& url) {
   std::string complaint;
   parse(without_credentials(url), complaint);
   return refuse(

@@ -29,9 +29,9 @@ public:
       {.of = set_.of(), .now = now_, .key = call.key, .skipped = call.skipped},
       id);
     if (!came)
-      return tl::make_unexpected(came.error());
+      return std::unexpected(came.error());
     if (!came->is_done())
-      return tl::make_unexpected(*came->why);
+      return std::unexpected(*came->why);
     return read_rows(came->results.back().get());
   }
 
@@ -45,7 +45,7 @@ public:
                   .bounds = {step}},
                  s.id.view());
     });
-    return came.and_then(commit_result).map([&] {
+    return came.and_then(commit_result).transform([&] {
       return !set_.checks_hold(s.what)
              || affected_by(came->results.back().get()) > 0;
     });
@@ -67,7 +67,7 @@ private:
     for (;;) {
       segment steps;
       if (auto added = add_steps(steps, on_, texts, with); !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
       auto came = on_.run(steps);
       if (came.is_done() || !retries_.allow(steps, came))
         return came;

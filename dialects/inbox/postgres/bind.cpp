@@ -85,7 +85,7 @@ expected<arguments> bind(const statement& s, const prepared& how,
     if (auto added = is_list ? with.add_array(what.ids, type)
                              : with.add(*one, type);
         !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
   }
   return with;
 }

@@ -27,7 +27,7 @@ expected<void> bounded_locks::open() {
     "has_function_privilege('pg_lock_status()', 'EXECUTE'))::integer",
     {});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto setting = [&found](std::size_t column) {
     return found->rows->at(0, column).as_integer().value_or(0);
   };
@@ -54,7 +54,7 @@ expected<void> bounded_locks::unlock(std::int64_t number) {
   const auto blocks = std::ssize(blocks_);
   if (blocks <= kept_blocks_ || held_ > room_in(blocks - 1))
     return {};
-  return session_locks::unlock(blocks_.back()).map([this] {
+  return session_locks::unlock(blocks_.back()).transform([this] {
     blocks_.pop_back();
     next_reservation_ = {};
   });
@@ -70,7 +70,7 @@ expected<void> bounded_locks::make_room() {
   if (instant::clock::now() >= next_reservation_) {
     const auto is_reserved = reserve_block();
     if (!is_reserved)
-      return tl::make_unexpected(is_reserved.error());
+      return std::unexpected(is_reserved.error());
     if (*is_reserved)
       return {};
     next_reservation_ = instant::clock::now() + 1s;
@@ -90,13 +90,13 @@ expected<bool> bounded_locks::reserve_block() {
       others.push_back(first_reservation + block);
   const auto block = session_locks::lock_one(others);
   if (!block)
-    return tl::make_unexpected(block.error());
+    return std::unexpected(block.error());
   if (!*block)
     return false;
   const auto reserved = count_reserved(**block);
   if (!reserved || *reserved > server_blocks_) {
     (void)session_locks::unlock(**block); // A lost connection holds no lock.
-    return reserved.map([](std::int64_t) { return false; });
+    return reserved.transform([](std::int64_t) { return false; });
   }
   blocks_.push_back(**block);
   // Steady traffic then reserves nothing, and idle connections leave half.
@@ -116,7 +116,7 @@ expected<std::int64_t> bounded_locks::count_reserved(std::int64_t newest) {
               "objsubid = 1 AND classid = "
                 + std::to_string(reservation_class),
               {})
-    .map([](const execution& found) {
+    .transform([](const execution& found) {
       return found.rows->at(0, 0).as_integer().value_or(0);
     });
 }

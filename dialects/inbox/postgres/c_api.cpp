@@ -37,14 +37,14 @@ private:
   expected<text_result> execute(const std::string& text, const texts& values,
                                 reuse prepared) override {
     if (auto ready = check_ready(); !ready)
-      return tl::make_unexpected(std::move(ready).error());
+      return std::unexpected(std::move(ready).error());
     const auto result = send(text, values, prepared);
     const auto status = PQresultStatus(result.get());
     if (status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK)
       return to_text_result(result.get());
     if (!result)
       return refuse(errc::connection_lost, scrub(PQerrorMessage(handle_), {}));
-    return tl::make_unexpected(postgres::failure_of(result.get(), {}));
+    return std::unexpected(postgres::failure_of(result.get(), {}));
   }
 
   expected<std::string> encoding() const override {
@@ -113,7 +113,7 @@ expected<row_id> enqueue(PGconn* handle, const subscription& queue,
                          time_point now) {
   return detail::enqueue(handle, queue.description,
                          rows_of(queue, {&row, 1}, now), options)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<std::vector<row_id>> enqueue_many(PGconn* handle,
@@ -123,7 +123,7 @@ expected<std::vector<row_id>> enqueue_many(PGconn* handle,
                                            time_point now) {
   return detail::enqueue_many(handle, queue.description,
                               rows_of(queue, rows, now), options)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 } // namespace inbox::postgres

@@ -54,7 +54,7 @@ expected<std::vector<value>> run_untyped(caller_connection& caller,
   texts written;
   for (const auto& one : values)
     written.push_back(to_untyped_text(one));
-  return caller.run(text, written).map([](text_result result) {
+  return caller.run(text, written).transform([](text_result result) {
     std::vector<value> cells;
     for (auto& row : result.rows)
       std::ranges::move(row, std::back_inserter(cells));
@@ -72,20 +72,20 @@ auto caller_connection::with_utf8(Body body) -> decltype(body()) {
   const auto set = [this](const std::string& name) {
     return execute("SELECT pg_catalog.set_config('client_encoding', $1, $2)",
                    {name, commits_each() ? "false" : "true"}, reuse::no)
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   };
   if (auto changed = set("UTF8"); !changed)
-    return tl::make_unexpected(changed.error());
+    return std::unexpected(changed.error());
   auto done = body();
   auto restored = set(previous);
   // In a failed transaction, the rollback restores the encoding instead.
   if (restored || !commits_each())
     return !done || restored ? std::move(done)
-                             : tl::make_unexpected(restored.error());
+                             : std::unexpected(restored.error());
   restored = set(previous); // a cancel ends only one statement
   if (restored || !done)
     return done;
-  return tl::make_unexpected(sql::maybe_stored(restored.error()));
+  return std::unexpected(sql::maybe_stored(restored.error()));
 }
 
 expected<text_result> caller_connection::run(const std::string& text,
@@ -107,12 +107,12 @@ expected<text_result> caller_connection::describe(const std::string& text) {
   // A cancel ends only one statement, so a second try is likely to succeed.
   if (commits_each() && !deallocate_all())
     if (auto freed = deallocate_all(); !freed && done)
-      return tl::make_unexpected(freed.error());
+      return std::unexpected(freed.error());
   return done;
 }
 
 expected<void> caller_connection::command(const std::string& text) {
-  return run(text).map([](const text_result&) {});
+  return run(text).transform([](const text_result&) {});
 }
 
 expected<void> caller_connection::deallocate_all() {

@@ -39,13 +39,13 @@ public:
   [[nodiscard]] auto in_savepoint(const std::string& name, Body body)
     -> decltype(body()) {
     if (auto opened = command("SAVEPOINT " + name); !opened)
-      return tl::make_unexpected(opened.error());
+      return std::unexpected(opened.error());
     const auto release = [&] {
       return deallocate_all().and_then(
         [&] { return command("RELEASE " + name); });
     };
     auto done = body().and_then([&](auto result) {
-      return release().map([&] { return std::move(result); });
+      return release().transform([&] { return std::move(result); });
     });
     if (done)
       return done;
@@ -53,7 +53,7 @@ public:
     // If that has failed too, so has the transaction, and nothing can commit.
     if (undone || done.error().is_session_lost())
       return done;
-    return tl::make_unexpected(undone.error());
+    return std::unexpected(undone.error());
   }
 
   /// The OID of each placeholder of a statement, one in each row.

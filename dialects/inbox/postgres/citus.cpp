@@ -63,7 +63,7 @@ expected<void> citus_cluster::read(link& server, deadline until) {
   if (!server.is_citus())
     return {};
   return server.ask(distributed_schemas_query, until)
-    .map([this](const result_ptr& names) {
+    .transform([this](const result_ptr& names) {
       const std::lock_guard lock{mutex_};
       schemas_.clear();
       for (int row = 0; row < PQntuples(names.get()); ++row)
@@ -80,7 +80,7 @@ bool citus_cluster::is_distributed(const std::string& schema) const {
 expected<findings> check_citus_placement(const sql::check_context& context) {
   const value name{context.speaks.quote_table(context.of.description.name())};
   return context.on.execute(placement_query, {&name, 1})
-    .map([&](const execution& found) -> findings {
+    .transform([&](const execution& found) -> findings {
       const auto flag = [&rows = *found.rows](std::size_t column) {
         return rows.size() > 0 && rows.at(0, column).as_boolean() == true;
       };

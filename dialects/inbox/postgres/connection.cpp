@@ -66,7 +66,7 @@ expected<execution> to_execution(const result_ptr& result,
                                  std::string_view text) {
   auto rows = read_rows(result.get());
   if (!rows)
-    return tl::make_unexpected(std::move(rows.error()).at(text));
+    return std::unexpected(std::move(rows.error()).at(text));
   return execution{std::move(*rows), affected_by(result.get())};
 }
 
@@ -104,21 +104,20 @@ connection::~connection() = default;
 expected<server_facts> connection::open() {
   const auto timeout = session_.settings.connect_timeout;
   if (auto ok = session_.on.open(where_, timeout); !ok)
-    return tl::make_unexpected(sql::not_opened(ok.error(), where_.description));
+    return std::unexpected(sql::not_opened(ok.error(), where_.description));
   // The pooler first: behind one, settings would be left to other sessions.
-  auto facts = check_pooler(*through_, session_.on, where_, timeout)
-                 .and_then([this] {
-                   return set_up(session_, through_->is_expected, rules_);
-                 })
-                 .and_then([&](const server_facts& server) {
-                   return cluster_->read(session_.on, within(timeout)).map([&] {
-                     return server;
-                   });
-                 })
-                 .map_error([this](const failure& why) {
-                   return sql::not_opened(not_answered(why),
-                                          where_.description);
-                 });
+  auto facts
+    = check_pooler(*through_, session_.on, where_, timeout)
+        .and_then(
+          [this] { return set_up(session_, through_->is_expected, rules_); })
+        .and_then([&](const server_facts& server) {
+          return cluster_->read(session_.on, within(timeout)).transform([&] {
+            return server;
+          });
+        })
+        .transform_error([this](const failure& why) {
+          return sql::not_opened(not_answered(why), where_.description);
+        });
   if (!facts)
     session_.on.lose(facts.error());
   return facts;
@@ -129,7 +128,7 @@ expected<void> connection::prepare(const shared_statements& statements) {
     return ok;
   if (through_->is_expected
       && statements->description().kind() == form::advisory)
-    return tl::make_unexpected(sql::of_event(
+    return std::unexpected(sql::of_event(
       {errc::unsupported_form,
        "prepared_statements = false is for a transaction pooler, which cannot "
        "keep the advisory form's locks; remove the setting, and connect "
@@ -143,7 +142,7 @@ expected<void> connection::prepare(const shared_statements& statements) {
   for (const auto& s : all)
     texts.push_back(s.text->text);
   const auto refused_at = [&](const failure& why, event what) {
-    return tl::make_unexpected(sql::of_event(why, *statements, what));
+    return std::unexpected(sql::of_event(why, *statements, what));
   };
   if (auto refused = session_.statements.prepare(texts, session_.until()))
     return refused_at(refused->why, all[refused->which].what);
@@ -243,7 +242,7 @@ expected<execution> connection::execute_probe(std::string_view text,
 expected<execution> connection::execute(std::string_view text,
                                         std::span<const value> values) {
   if (auto ok = session_.on.usable(); !ok)
-    return tl::make_unexpected(ok.error());
+    return std::unexpected(ok.error());
   if (session_.on.is_citus() && values.empty())
     if (const auto parts = split_schema_changes(text); parts.size() > 1)
       return execute_each(*this, parts,
@@ -255,7 +254,7 @@ expected<execution> connection::execute(std::string_view text,
       next.push_back(std::move(*ready));
     auto sent = flush(next);
     if (!sent)
-      return tl::make_unexpected(std::move(sent.error()).at(text));
+      return std::unexpected(std::move(sent.error()).at(text));
     if (!next.empty())
       return to_execution(sent->results.back(), text);
   }
@@ -269,7 +268,7 @@ expected<execution> connection::execute(std::string_view text,
     auto why = result.error();
     if (session_.on.is_lost() && may_have_committed)
       why = sql::unknown_after(why);
-    return tl::make_unexpected(std::move(why).at(text));
+    return std::unexpected(std::move(why).at(text));
   }
   if (!*result)
     return execution{row_set::builder{{}}.finish(), 0};
@@ -277,7 +276,7 @@ expected<execution> connection::execute(std::string_view text,
     auto why = session_.on.refused(result->get());
     if (!values.empty() && is_stale(result->get()))
       why = as_retryable(why);
-    return tl::make_unexpected(std::move(why).at(text));
+    return std::unexpected(std::move(why).at(text));
   }
   return to_execution(*result, text);
 }
@@ -296,7 +295,7 @@ expected<execution> connection::execute_limited(std::string_view text,
     if (!came.is_stale) {
       auto why = sql::only_reads(text) ? *came.why
                                        : commit_result(came).error();
-      return tl::make_unexpected(std::move(why).at(text));
+      return std::unexpected(std::move(why).at(text));
     }
     session_.statements.forget_outdated();
   }
@@ -311,7 +310,7 @@ expected<execution> connection::execute_limited(std::string_view text,
 }
 
 expected<void> connection::begin_pipelined() {
-  return session_.on.usable().map([this] {
+  return session_.on.usable().transform([this] {
     session_.statements.release_forgotten(session_.until());
     session_.deferred.add({.text = "BEGIN"});
     if (!session_.lock_limit.empty())
@@ -332,7 +331,7 @@ expected<void> connection::read_pipelined(
                  ? ready_step(session_, text, values)
                  : std::nullopt;
   if (!ready)
-    return execute(text, values).map([&on_result](const execution& done) {
+    return execute(text, values).transform([&on_result](const execution& done) {
       if (on_result)
         on_result(done);
     });
@@ -358,14 +357,14 @@ expected<segment_result> connection::flush(const segment& next) {
     return {};
   auto sent = session_.run(next);
   if (sent.why)
-    return tl::make_unexpected(std::move(*sent.why));
+    return std::unexpected(std::move(*sent.why));
   return sent;
 }
 
 expected<void> connection::deallocate() {
   if (session_.statements.is_named())
     if (auto ok = session_.on.ask("DEALLOCATE ALL", session_.until()); !ok)
-      return tl::make_unexpected(ok.error());
+      return std::unexpected(ok.error());
   session_.statements.forget_all();
   lent_.reset();
   return {};
@@ -387,7 +386,7 @@ expected<void> connection::adapt_transaction(const std::string& text) {
   if (text.empty() || PQtransactionStatus(session_.on.raw()) != PQTRANS_INTRANS)
     return {};
   return session_.on.ask(text.c_str(), session_.until())
-    .map([](const result_ptr&) {});
+    .transform([](const result_ptr&) {});
 }
 
 expected<result_ptr> connection::send_to_citus(std::string_view text,
@@ -395,7 +394,7 @@ expected<result_ptr> connection::send_to_citus(std::string_view text,
   return adapt_transaction(hold_shard_before(text))
     .and_then([&] { return send(text, values); })
     .and_then([&](result_ptr result) {
-      return adapt_transaction(share_settings_after(text)).map([&] {
+      return adapt_transaction(share_settings_after(text)).transform([&] {
         return std::move(result);
       });
     });
@@ -407,7 +406,7 @@ expected<result_ptr> connection::send(std::string_view text,
     return session_.on.run(std::string{text}.c_str(), session_.until());
   if (session_.statements.size() >= most_prepared)
     if (auto ok = deallocate(); !ok)
-      return tl::make_unexpected(ok.error());
+      return std::unexpected(ok.error());
   if (const auto* known = session_.statements.find(text);
       known && known->expiry < within({}))
     session_.statements.forget(text);
@@ -430,7 +429,7 @@ expected<result_ptr> connection::send_prepared(std::string_view text,
                                                std::span<const value> values) {
   auto how = session_.known(text);
   if (!how)
-    return tl::make_unexpected(how.error());
+    return std::unexpected(how.error());
   if ((*how)->parameters.size() != values.size())
     return refuse(errc::statement, "the statement has "
                                      + std::to_string((*how)->parameters.size())
@@ -440,10 +439,10 @@ expected<result_ptr> connection::send_prepared(std::string_view text,
   arguments with;
   for (std::size_t i = 0; i < values.size(); ++i)
     if (auto ok = with.add(values[i], (*how)->parameters[i]); !ok)
-      return tl::make_unexpected(ok.error());
+      return std::unexpected(ok.error());
   if (!send_known(session_.on.raw(), text, **how, with))
     return session_.on.broken();
-  return session_.on.last(session_.until()).map([&](result_ptr result) {
+  return session_.on.last(session_.until()).transform([&](result_ptr result) {
     compare_result_types(**how, result.get());
     return result;
   });
@@ -453,7 +452,7 @@ expected<void> connection::begin() {
   if (auto ok = session_.on.usable(); !ok)
     return ok;
   if (auto done = begin_by("BEGIN"); !done)
-    return tl::make_unexpected(std::move(done.error()).at("BEGIN"));
+    return std::unexpected(std::move(done.error()).at("BEGIN"));
   return {};
 }
 
@@ -462,14 +461,14 @@ expected<void> connection::begin() {
 expected<result_ptr> connection::send_commit() {
   if (session_.deferred.empty() && !session_.on.commits_wait)
     return session_.on.run("COMMIT", session_.until())
-      .map_error([](const failure& why) {
+      .transform_error([](const failure& why) {
         return failure{sql::unknown_after(why).at("COMMIT")};
       });
   auto came = session_.run({{.text = "COMMIT"}});
   // Only a result that cannot be read fails a commit that has its answer.
   if (came.why && came.is_answered && !came.results.empty())
-    return tl::make_unexpected(sql::unknown_after(*came.why));
-  return commit_result(came).map(
+    return std::unexpected(sql::unknown_after(*came.why));
+  return commit_result(came).transform(
     [&came] { return std::move(came.results.back()); });
 }
 
@@ -480,14 +479,14 @@ expected<void> connection::commit() {
   auto result = send_commit();
   if (!result) {
     session_.roll_back(); // The server may have skipped the COMMIT.
-    return tl::make_unexpected(std::move(result).error());
+    return std::unexpected(std::move(result).error());
   }
   if (PQresultStatus(result->get()) != PGRES_COMMAND_OK) {
     auto why = session_.on.refused(result->get());
     session_.on.commits_wait |= why.code() == errc::busy;
-    return tl::make_unexpected(std::move(why).at("COMMIT"));
+    return std::unexpected(std::move(why).at("COMMIT"));
   }
-  return check_commit(result->get()).map_error([](failure why) {
+  return check_commit(result->get()).transform_error([](failure why) {
     return failure{std::move(why).at("COMMIT")};
   });
 }
@@ -528,7 +527,7 @@ void connection::roll_back() noexcept {
 expected<time_point> connection::clock() {
   auto result = execute("SELECT clock_timestamp()", {});
   if (!result)
-    return tl::make_unexpected(result.error());
+    return std::unexpected(result.error());
   if (const auto t = result->rows->at(0, 0).as_time())
     return *t;
   return refuse(errc::statement,

@@ -227,7 +227,7 @@ bool try_add_cell(row_set::builder& out, std::string_view octets, Oid type,
                    : add_text(out, octets, type);
 }
 
-tl::unexpected<failure> unreadable_cell(Oid type) {
+std::unexpected<failure> unreadable_cell(Oid type) {
   return refuse(
     errc::wrong_type,
     "the server sent bytes that are not a value of the type with OID "

@@ -195,8 +195,9 @@ expected<shared_statements> dialect::build(const subscription& s) const {
   const name_limit names{longest_name, "bytes", "Postgres",
                          [](std::string_view name) { return name.size(); }};
   return sql::build(
-    s, {.allowed = check_names(s, names).and_then(
-          [&] { return begin(s.description).map([](const std::string&) {}); }),
+    s, {.allowed = check_names(s, names).and_then([&] {
+          return begin(s.description).transform([](const std::string&) {});
+        }),
         .put_claims = [this](statement_set& to) { put_claims(to, *this); },
         .how = spell(*this, s),
         .binds_lists = true});
@@ -207,7 +208,7 @@ dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
   return sql::insert(*this, t, columns, 1,
                      {.unless_there = unless_key_is_there(t)})
-    .map([&](statement s) {
+    .transform([&](statement s) {
       auto made = sql::insert_unique(*this, t, std::move(s), by_hand(t),
                                      history_of(*this), not_leased(t));
       if (made.other_queue)
@@ -224,12 +225,12 @@ expected<std::string> dialect::channel(const table& t) const {
   auto channel = t.name().qualified();
   if (channel.size() <= longest_name)
     return channel;
-  return tl::make_unexpected(failure{
-    errc::identifier_too_long, "the channel \"" + channel + "\" has "
-                                 + std::to_string(channel.size())
-                                 + " bytes; Postgres allows 63. Leave "
-                                   "listen_notify out, or use shorter names"}
-                               .on_table(t.name().qualified()));
+  return std::unexpected(failure{errc::identifier_too_long,
+                                 "the channel \"" + channel + "\" has "
+                                   + std::to_string(channel.size())
+                                   + " bytes; Postgres allows 63. Leave "
+                                     "listen_notify out, or use shorter names"}
+                           .on_table(t.name().qualified()));
 }
 
 std::string dialect::announcement(std::size_t groups) const {

@@ -84,7 +84,7 @@ bool append_octets(std::pmr::string& out, const value_view& v, Oid type) {
   return true;
 }
 
-tl::unexpected<failure> misfit(const value_view& v, Oid type) {
+std::unexpected<failure> misfit(const value_view& v, Oid type) {
   return refuse(errc::wrong_type,
                 "a " + std::string{to_string(v.kind())} + " (" + v.to_display()
                   + ") does not fit a parameter of the type with OID "

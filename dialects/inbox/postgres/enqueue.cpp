@@ -31,8 +31,8 @@ constexpr const char* base_text
 /// Types that users define, such as domains, have numbers from here on.
 constexpr Oid first_made_by_users = 16'384;
 
-tl::unexpected<failure> misfit(const std::string& column, const value_view& v,
-                               Oid type) {
+std::unexpected<failure> misfit(const std::string& column, const value_view& v,
+                                Oid type) {
   return refuse(errc::wrong_type,
                 "a " + std::string{to_string(v.kind())} + " (" + v.to_display()
                   + ") does not fit the column \"" + column
@@ -56,7 +56,7 @@ expected<Oid> base_type(caller_connection& in, const std::string& type) {
   };
   if (to_oid(type) < first_made_by_users)
     return to_oid(type);
-  return in.run(base_text, {type}).map([&](const text_result& found) {
+  return in.run(base_text, {type}).transform([&](const text_result& found) {
     return to_oid(found.rows.empty() ? type : found.rows[0][0]);
   });
 }
@@ -67,12 +67,12 @@ expected<std::vector<Oid>> placeholder_types(caller_connection& in,
                                              const std::string& text) {
   const auto found = in.describe(text);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   std::vector<Oid> types;
   for (const auto& row : found->rows) {
     const auto type = base_type(in, row[0]);
     if (!type)
-      return tl::make_unexpected(type.error());
+      return std::unexpected(type.error());
     types.push_back(*type);
   }
   return types;
@@ -94,7 +94,7 @@ public:
     }
     const auto found = in_.run(types_text, {dialect{}.quote_table(to_.name())});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     for (const auto& row : found->rows) {
       const auto column = std::ranges::find(to_.columns(), row[0],
                                             &table_column::name);
@@ -102,7 +102,7 @@ public:
         continue;
       const auto type = base_type(in_, row[1]);
       if (!type)
-        return tl::make_unexpected(type.error());
+        return std::unexpected(type.error());
       types_[static_cast<std::size_t>(column - to_.columns().begin())] = *type;
     }
     return {};
@@ -116,7 +116,7 @@ public:
   expected<std::vector<value>> run(const statement& what,
                                    std::span<const value> values) {
     if (auto read = read_custom_types(what); !read)
-      return tl::make_unexpected(std::move(read.error()));
+      return std::unexpected(std::move(read.error()));
     texts written;
     written.reserve(values.size());
     for (std::size_t i = 0; i < what.params.size(); ++i) {
@@ -144,10 +144,11 @@ private:
     if (!to_.has_custom(event::insert) || what.params.empty()
         || custom_types_.contains(what.text))
       return {};
-    return placeholder_types(in_, what.text).map([&](std::vector<Oid> types) {
-      types.resize(what.params.size());
-      custom_types_[what.text] = std::move(types);
-    });
+    return placeholder_types(in_, what.text)
+      .transform([&](std::vector<Oid> types) {
+        types.resize(what.params.size());
+        custom_types_[what.text] = std::move(types);
+      });
   }
 
   expected<std::vector<value>> send(const std::string& text,
@@ -156,13 +157,13 @@ private:
     if (!answer && !in_.commits_each())
       fatal_error_ = answer.error();
     if (!answer)
-      return tl::make_unexpected(answer.error());
+      return std::unexpected(answer.error());
     row_set::builder out{{"id"}};
     for (const auto& row : answer->rows)
       if (auto added = add_cell(out, row.empty() ? "" : row[0],
                                 answer->first_type, false);
           !added)
-        return tl::make_unexpected(std::move(added.error()));
+        return std::unexpected(std::move(added.error()));
     return first_values(*std::move(out).finish());
   }
 
@@ -183,7 +184,7 @@ expected<void> announce(caller_connection& in, const table& to,
       texts written;
       for (const auto& v : what.values)
         written.emplace_back(*v.view().as_text());
-      return in.run(what.text, written).map([](const auto&) {});
+      return in.run(what.text, written).transform([](const auto&) {});
     });
 }
 
@@ -192,7 +193,7 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
   using reuse = caller_connection::reuse;
   row_writer writes{in, to, rows.count > 1 ? reuse::yes : reuse::no};
   if (auto found = writes.find_types(); !found)
-    return tl::make_unexpected(std::move(found.error()));
+    return std::unexpected(std::move(found.error()));
   // These statements run with and without Citus, so no query has to detect it.
   const dialect sql{/*for_citus=*/true};
   written_groups groups{to};
@@ -203,10 +204,10 @@ expected<std::vector<row_id>> write(caller_connection& in, const table& to,
     });
   // A unique job goes on without a query that the server has refused.
   if (ids && writes.fatal_error())
-    return tl::make_unexpected(*writes.fatal_error());
+    return std::unexpected(*writes.fatal_error());
   if (ids && how.announce)
     if (auto told = announce(in, to, groups); !told)
-      return tl::make_unexpected(std::move(told.error()));
+      return std::unexpected(std::move(told.error()));
   return ids;
 }
 
@@ -227,7 +228,7 @@ expected<void> check_announced(const caller_connection& in, const table& to,
     return refuse(
       errc::invalid_setting,
       "notifications need a transaction, and " + in.transaction_advice());
-  return dialect{}.channel(to).map([](const auto&) {});
+  return dialect{}.channel(to).transform([](const auto&) {});
 }
 
 row_id first_of(std::vector<row_id> ids) {
@@ -239,11 +240,11 @@ row_id first_of(std::vector<row_id> ids) {
 expected<row_id> insert_row(caller_connection& in, const table& to,
                             const new_rows& row, enqueue_options how) {
   if (wants_transaction(to) || row.debounces)
-    return insert_rows(in, to, row, how).map(first_of);
+    return insert_rows(in, to, row, how).transform(first_of);
   return check_announced(in, to, how)
     .and_then([&] { return write(in, to, row, how); })
-    .map(first_of)
-    .map_error([&](failure why) {
+    .transform(first_of)
+    .transform_error([&](failure why) {
       return of_insert(lost_with(in, std::move(why)), to);
     });
 }
@@ -258,7 +259,8 @@ expected<std::vector<row_id>> insert_rows(caller_connection& in,
       return in.in_savepoint("inbox_enqueue",
                              [&] { return write(in, to, rows, how); });
     })
-    .map_error([&to](failure why) { return of_insert(std::move(why), to); });
+    .transform_error(
+      [&to](failure why) { return of_insert(std::move(why), to); });
 }
 
 } // namespace inbox::postgres

@@ -95,13 +95,13 @@ expected<plan> explain(const check_context& p, const statement& claim) {
              .execute("SELECT set_config(name, 'off', true) FROM pg_settings "
                       "WHERE name IN ('enable_seqscan', 'enable_sort')",
                       {})
-             .map([](auto&&) {});
+             .transform([](auto&&) {});
   expected<execution> told = done ? p.on.execute(
                                "EXPLAIN (FORMAT JSON) " + claim.text,
                                sample_values(claim, p.of))
-                                  : tl::make_unexpected(done.error());
+                                  : std::unexpected(done.error());
   p.on.roll_back();
-  return told.map([](const execution& e) {
+  return told.transform([](const execution& e) {
     plan seen;
     const auto text = e.rows->at(0, 0).as_octets().value_or("");
     const auto read = json::parse(text, nullptr, false);

@@ -31,7 +31,7 @@ expected<void> guarded_settlements::commit(guarded_batch& batch) {
   const auto& rows = batch.held ? *batch.held : batch.rows;
   if (auto locked = batch.send(on_, look(rows)); !locked) {
     on_.roll_back(); // no commit was sent, so the outcome is known
-    return tl::make_unexpected(batch.came.why.value_or(locked.error()));
+    return std::unexpected(batch.came.why.value_or(locked.error()));
   }
   const auto results = std::span{batch.came.results}.last(rows.size());
   for (std::size_t i = 0; i < rows.size(); ++i)
@@ -59,7 +59,7 @@ expected<segment> guarded_settlements::look(const commit_unit& rows) {
     if (auto added = add_event(steps, on_, set_, event::held, g.lead(),
                                ids_of(g), now_);
         !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
   return steps;
 }
 
@@ -69,11 +69,11 @@ expected<segment> guarded_settlements::end(const commit_unit& held) {
     for (const auto& r : g.rows)
       if (auto added = add_event(steps, on_, set_, r.what, r, {&r.id, 1}, now_);
           !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
     if (auto added = add_event(steps, on_, set_, event::clear_lease, g.lead(),
                                ids_of(g), now_);
         !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
   }
   steps.push_back({.text = "COMMIT"});
   return steps;

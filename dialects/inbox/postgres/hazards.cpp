@@ -79,23 +79,25 @@ expected<findings> find_hazards(const sql::check_context& context,
   const std::array values{value{context.speaks.quote_table(table)},
                           column_name(queue_table, column_role::group),
                           column_name(queue_table, column_role::unique_key)};
-  return context.on.execute(hazards_query, values).map([&](const auto& result) {
-    findings found;
-    for (std::size_t row = 0; row < result.rows->size(); ++row) {
-      const auto text = [&](std::size_t column) {
-        return std::string{result.rows->at(row, column).as_text().value_or("")};
-      };
-      if (text(0) == "unlogged")
-        found.push_back(unlogged_table(text(1)));
-      else if (is_queue)
-        found.push_back(text(0) == "encoding"
-                          ? other_encoding(text(2))
-                          : inexact_column(context, text(1), text(2)));
-    }
-    for (auto& one : found)
-      one.how = level;
-    return found;
-  });
+  return context.on.execute(hazards_query, values)
+    .transform([&](const auto& result) {
+      findings found;
+      for (std::size_t row = 0; row < result.rows->size(); ++row) {
+        const auto text = [&](std::size_t column) {
+          return std::string{
+            result.rows->at(row, column).as_text().value_or("")};
+        };
+        if (text(0) == "unlogged")
+          found.push_back(unlogged_table(text(1)));
+        else if (is_queue)
+          found.push_back(text(0) == "encoding"
+                            ? other_encoding(text(2))
+                            : inexact_column(context, text(1), text(2)));
+      }
+      for (auto& one : found)
+        one.how = level;
+      return found;
+    });
 }
 
 } // namespace inbox::postgres

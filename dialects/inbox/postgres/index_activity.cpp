@@ -55,7 +55,7 @@ expected<std::string> find_index_rival(inbox::connection& link,
         + ") OR transactionid IN (SELECT xmax FROM pg_index WHERE indrelid = "
         + oid + ")) ORDER BY locktype DESC, pid LIMIT 1",
       {});
-  return found.map([](const execution& result) {
+  return found.transform([](const execution& result) {
     return std::string{result.rows->size() == 0
                          ? ""
                          : result.rows->at(0, 0).as_octets().value_or("")};

@@ -46,13 +46,13 @@ public:
     std::vector<segment> sent(1);
     sent.front().push_back(on_.command("COMMIT"));
     if (!add_claim(sent))
-      return on_.owner->commit().map([&] { return std::move(result_); });
+      return on_.owner->commit().transform([&] { return std::move(result_); });
     auto came = run_after_commit(on_.on, sent, on_.until());
     return commit_result(came.front())
       .and_then([&] { return check_commit(came.front().results.back().get()); })
-      .map_error(
+      .transform_error(
         [](failure why) { return failure{std::move(why).at("COMMIT")}; })
-      .map([&] {
+      .transform([&] {
         claim(std::move(sent.back()), std::move(came.back()));
         return std::move(result_);
       });
@@ -93,7 +93,7 @@ public:
     const auto done = std::exchange(batch.is_pending, false)
                         ? commit_result(batch.came)
                         : batch.send(on_, steps_of(batch.rows));
-    return done.map([&] {
+    return done.transform([&] {
       answers_.read(batch.rows, batch.came, on_.lock_limit.empty() ? 0 : 1);
     });
   }
@@ -180,7 +180,7 @@ private:
                       "the table has no column for this event");
     segment steps;
     on_.limit_lock_waits(steps);
-    return add_writes(steps, on_, set_, p, now_).map([&] {
+    return add_writes(steps, on_, set_, p, now_).transform([&] {
       return std::move(steps);
     });
   }
@@ -200,7 +200,7 @@ private:
       return false;
     auto steps = opened_claim();
     if (!steps) {
-      result_.claim = tl::make_unexpected(
+      result_.claim = std::unexpected(
         sql::of_event(steps.error(), set_, event::claim));
       return false;
     }
@@ -230,14 +230,13 @@ private:
     }
     auto rows = came.is_done()
                   ? read_claim(request_, now_, came.results.back().get())
-                  : tl::make_unexpected(*came.why);
+                  : std::unexpected(*came.why);
     if (rows && fetches_)
       rows = fetched(std::move(*rows));
     if (!rows) {
       if (fetches_)
         on_.roll_back();
-      rows = tl::make_unexpected(
-        sql::of_event(rows.error(), set_, event::claim));
+      rows = std::unexpected(sql::of_event(rows.error(), set_, event::claim));
     }
     result_.claim = std::move(rows);
   }

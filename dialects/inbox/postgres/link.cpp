@@ -54,7 +54,7 @@ expected<result_ptr> link::run(const char* text, deadline until) {
 expected<result_ptr> link::ask(const char* text, deadline until) {
   auto result = run(text, until);
   if (result && PQresultStatus(result->get()) == PGRES_FATAL_ERROR)
-    return tl::make_unexpected(refused(result->get()));
+    return std::unexpected(refused(result->get()));
   return result;
 }
 
@@ -87,7 +87,7 @@ expected<result_ptr> link::next(deadline until) {
     if (PQisBusy(raw()) == 0)
       break;
     if (auto got = receive(sent == 1, until); !got)
-      return tl::make_unexpected(got.error());
+      return std::unexpected(got.error());
   }
   result_ptr result{PQgetResult(raw())};
   if (!result || PQresultStatus(result.get()) != PGRES_FATAL_ERROR)
@@ -95,7 +95,7 @@ expected<result_ptr> link::next(deadline until) {
   rejected_commit_ = warnings_.take_rejection(result.get());
   if (PQstatus(raw()) == CONNECTION_BAD || is_fatal(result.get())
       || (is_citus() && !rejected_commit_ && is_node_lost(result.get())))
-    return tl::make_unexpected(lose(failure_of(result.get(), secrets_)));
+    return std::unexpected(lose(failure_of(result.get(), secrets_)));
   return result;
 }
 
@@ -142,21 +142,21 @@ link::woken link::wait(int fd, short events, deadline until) noexcept {
   }
 }
 
-tl::unexpected<failure> link::stopped(woken how) {
+std::unexpected<failure> link::stopped(woken how) {
   if (how == woken::interrupted)
-    return tl::make_unexpected(
+    return std::unexpected(
       lose({errc::connection_lost, "the connection was interrupted"}));
   cancel();
-  return tl::make_unexpected(lose(
+  return std::unexpected(lose(
     {errc::timed_out,
      "no response within the statement timeout; the connection was closed"}));
 }
 
-tl::unexpected<failure> link::broken() {
+std::unexpected<failure> link::broken() {
   auto message = scrub(PQerrorMessage(raw()), secrets_);
   if (message.empty())
     message = "the connection ended";
-  return tl::make_unexpected(lose({errc::connection_lost, std::move(message)}));
+  return std::unexpected(lose({errc::connection_lost, std::move(message)}));
 }
 
 failure link::refused(const PGresult* result) {

@@ -106,7 +106,7 @@ public:
   failure refused(const PGresult* result);
 
   /// Why a call of libpq's failed. Marks the link as lost.
-  tl::unexpected<failure> broken();
+  std::unexpected<failure> broken();
 
   /// Whether the database has Citus; `set_up` finds that out.
   bool is_citus() const noexcept { return is_citus_; }
@@ -131,7 +131,7 @@ private:
   expected<void> await_login(duration timeout);
   expected<void> receive(bool has_more_to_send, deadline until);
   woken wait(int fd, short events, deadline until) noexcept;
-  tl::unexpected<failure> stopped(woken how);
+  std::unexpected<failure> stopped(woken how);
   void publish_socket(int fd) noexcept;
   void cancel() noexcept;
 

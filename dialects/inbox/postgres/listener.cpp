@@ -33,14 +33,14 @@ expected<void> listener::open(std::span<const std::string> channels) {
   if (auto in = session_.on.open(where_, session_.settings.connect_timeout,
                                  defaults);
       !in)
-    return tl::make_unexpected(sql::not_opened(in.error(), where_.description));
+    return std::unexpected(sql::not_opened(in.error(), where_.description));
   if (auto ready = set_up(session_, false); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   std::string listen = channels.empty() ? "SELECT 1" : "";
   for (const auto& channel : channels)
     listen += "LISTEN " + dialect{}.quote(channel) + ";";
   if (auto done = session_.on.ask(listen.c_str(), session_.until()); !done)
-    return tl::make_unexpected(std::move(done.error()).at(listen));
+    return std::unexpected(std::move(done.error()).at(listen));
   return {};
 }
 
@@ -48,7 +48,7 @@ expected<std::vector<notification>> listener::wait(duration at_most) {
   auto come = heard();
   if (!come.empty())
     return come;
-  return session_.on.await_input(within(at_most)).map([this](bool) {
+  return session_.on.await_input(within(at_most)).transform([this](bool) {
     return heard();
   });
 }

@@ -61,7 +61,7 @@ expected<void> link::open(const parameter_list& parameters, duration timeout) {
     return prefer_primary(parameters, timeout);
   });
   if (!done)
-    return tl::make_unexpected(
+    return std::unexpected(
       lose(done.error().code() == errc::timed_out
              ? failure{errc::connect, done.error().message()}
              : done.error()));
@@ -140,7 +140,7 @@ expected<void> link::await_login(duration timeout) {
   for (auto next = PGRES_POLLING_WRITING; next != PGRES_POLLING_OK;
        next = PQconnectPoll(raw())) {
     if (PQstatus(raw()) == CONNECTION_BAD || next == PGRES_POLLING_FAILED)
-      return tl::make_unexpected(
+      return std::unexpected(
         login_failure(PQerrorMessage(raw()),
                       PQconnectionNeedsPassword(raw()) != 0, secrets_));
     if (auto current = current_endpoint(raw()); current != trying) {

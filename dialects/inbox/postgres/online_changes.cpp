@@ -49,8 +49,10 @@ public:
       request_.sql.quote_table(request_.table));
     const auto root = read_tables("oid = " + name + "::regclass");
     if (!root)
-      return tl::make_unexpected(root.error());
-    return visit(root->at(0), request_.index, {}).map([this] { return plan_; });
+      return std::unexpected(root.error());
+    return visit(root->at(0), request_.index, {}).transform([this] {
+      return plan_;
+    });
   }
 
 private:
@@ -64,7 +66,7 @@ private:
         + condition + " ORDER BY pg_class.oid",
       {});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     std::vector<indexed_table> tables;
     for (std::size_t at = 0; at < found->rows->size(); ++at) {
       const row one{found->rows, at};
@@ -101,7 +103,7 @@ private:
                        const std::string& parent) {
     const auto state = read_state(table, index, parent);
     if (!state)
-      return tl::make_unexpected(state.error());
+      return std::unexpected(state.error());
     if (state->name.empty())
       return {};
     const auto name = table.schema + request_.sql.quote(state->name);
@@ -152,7 +154,7 @@ private:
         "indisvalid AND indexrelid IN "
       + attached_to(name) + ")");
     if (!children)
-      return tl::make_unexpected(children.error());
+      return std::unexpected(children.error());
     auto index = request_.index;
     index.find.clear();
     if (!definition.empty())

@@ -44,7 +44,7 @@ public:
 private:
   expected<void> exchange() {
     if (link_.is_lost())
-      return tl::make_unexpected(
+      return std::unexpected(
         link_.lose({errc::connection_lost, "the connection was interrupted"}));
     status_ = PQtransactionStatus(link_.raw());
     if (PQenterPipelineMode(link_.raw()) == 0)
@@ -134,7 +134,7 @@ private:
     }
     if (ended_by(i).empty())
       return {};
-    return await_sync(i).map([&] { end(ended_by(i)); });
+    return await_sync(i).transform([&] { end(ended_by(i)); });
   }
 
   /// @param sent null for a lift of the lock limit.
@@ -142,7 +142,7 @@ private:
     for (;;) {
       auto one = link_.next(until_);
       if (!one || !*one)
-        return one.map([](const result_ptr&) {});
+        return one.transform([](const result_ptr&) {});
       if (sent != nullptr && sent->how != nullptr)
         compare_result_types(*sent->how, one->get());
       keep(std::move(*one), sent, result);
@@ -155,7 +155,7 @@ private:
     for (int ends = 0; ends < 4;) {
       auto one = link_.next(until_);
       if (!one)
-        return tl::make_unexpected(one.error());
+        return std::unexpected(one.error());
       if (*one && PQresultStatus(one->get()) == PGRES_PIPELINE_SYNC)
         return {};
       if (*one)
@@ -163,7 +163,7 @@ private:
       else
         ++ends;
     }
-    return tl::make_unexpected(link_.lose(
+    return std::unexpected(link_.lose(
       {errc::connection_lost, "the server's responses are out of sequence"}));
   }
 

@@ -116,7 +116,7 @@ inbox::pool make_pool(std::string url, const pool_settings& settings,
                       const std::optional<dialect_words>& speaks) {
   auto where = read_address(std::move(url));
   if (!where)
-    return {tl::make_unexpected(where.error()), settings.size};
+    return {std::unexpected(where.error()), settings.size};
   if (settings.listen_notify && !settings.prepared_statements)
     return {
       refuse(

@@ -11,7 +11,7 @@ namespace {
 constexpr int looks = 3;
 
 expected<int> ask_number(link& on, const char* text, deadline until) {
-  return on.ask(text, until).map([](const result_ptr& told) {
+  return on.ask(text, until).transform([](const result_ptr& told) {
     return std::stoi(PQgetvalue(told.get(), 0, 0));
   });
 }
@@ -28,15 +28,15 @@ expected<int> process_of(link& on, deadline until) {
 expected<bool> is_shared(link& on, link& other, int first, deadline until) {
   const auto before = process_of(on, until);
   if (!before)
-    return tl::make_unexpected(before.error());
+    return std::unexpected(before.error());
   const auto theirs = ask_number(other, "BEGIN; SELECT pg_backend_pid()",
                                  until);
   if (!theirs)
-    return tl::make_unexpected(theirs.error());
+    return std::unexpected(theirs.error());
   const auto after = process_of(on, until);
   if (auto ended = other.run("COMMIT", until); !ended)
-    return tl::make_unexpected(ended.error());
-  return after.map([&](int now) {
+    return std::unexpected(ended.error());
+  return after.transform([&](int now) {
     return *theirs == first || *before != first || now != first;
   });
 }
@@ -44,23 +44,23 @@ expected<bool> is_shared(link& on, link& other, int first, deadline until) {
 expected<pooler> find_pooler(link& on, const address& where, duration timeout) {
   const auto process = process_of(on, within(timeout));
   if (!process)
-    return tl::make_unexpected(process.error());
+    return std::unexpected(process.error());
   if (*process == PQbackendPID(on.raw()))
     return pooler::none;
   link other;
   if (auto in = other.open(where, timeout); !in)
-    return tl::make_unexpected(in.error());
+    return std::unexpected(in.error());
   const auto until = within(timeout);
   if (auto allowed = check_transactions(other, until); !allowed)
-    return tl::make_unexpected(allowed.error());
+    return std::unexpected(allowed.error());
   // No transaction may come between this and the first look.
   const auto first = process_of(on, until);
   if (!first)
-    return tl::make_unexpected(first.error());
+    return std::unexpected(first.error());
   for (int look = 0; look < looks; ++look) {
     const auto shared = is_shared(on, other, *first, until);
     if (!shared)
-      return tl::make_unexpected(shared.error());
+      return std::unexpected(shared.error());
     if (*shared)
       return pooler::by_transaction;
   }
@@ -76,7 +76,7 @@ expected<void> check_pooler(pooling& through, link& on, const address& where,
   if (through.found == pooler::unknown) {
     const auto found = find_pooler(on, where, timeout);
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     through.found = *found;
   }
   if (through.found != pooler::by_transaction)
@@ -96,7 +96,7 @@ expected<void> check_transactions(link& on, deadline until) {
   }
   // PgBouncer gives all of its errors the same code.
   if (begun.error().message().find("statement pooling") == std::string::npos)
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
   return refuse(errc::connect,
                 "the server is behind PgBouncer in statement pooling mode, "
                 "which allows no transactions; set its pool_mode to "

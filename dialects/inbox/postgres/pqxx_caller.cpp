@@ -30,11 +30,11 @@ auto guarded(F call) -> decltype(call()) {
   } catch (const pqxx::broken_connection& e) {
     return refuse(errc::connection_lost, scrub(e.what(), {}));
   } catch (const pqxx::serialization_failure& e) {
-    return tl::make_unexpected(failure_of(e, "40001"));
+    return std::unexpected(failure_of(e, "40001"));
   } catch (const pqxx::deadlock_detected& e) {
-    return tl::make_unexpected(failure_of(e, "40P01"));
+    return std::unexpected(failure_of(e, "40P01"));
   } catch (const pqxx::sql_error& e) {
-    return tl::make_unexpected(failure_of(e, std::string{e.sqlstate()}));
+    return std::unexpected(failure_of(e, std::string{e.sqlstate()}));
   } catch (const std::exception& e) {
     return refuse(errc::statement, scrub(e.what(), {}));
   }
@@ -141,7 +141,7 @@ expected<row_id> enqueue(pqxx::transaction_base& in, const subscription& queue,
                          time_point now) {
   return detail::enqueue(in, queue.description, rows_of(queue, {&row, 1}, now),
                          how)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<std::vector<row_id>> enqueue_many(pqxx::transaction_base& in,
@@ -151,7 +151,7 @@ expected<std::vector<row_id>> enqueue_many(pqxx::transaction_base& in,
                                            time_point now) {
   return detail::enqueue_many(in, queue.description, rows_of(queue, rows, now),
                               how)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<signal_result> send_signal(pqxx::transaction_base& transaction,

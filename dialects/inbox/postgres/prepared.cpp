@@ -33,7 +33,7 @@ expected<Oid> resolve_domain(link& on, Oid type, deadline until) {
       + "::pg_catalog.oid, 0 UNION ALL SELECT typbasetype, depth + 1 FROM base "
         "JOIN pg_catalog.pg_type AS t ON t.oid = type WHERE typbasetype <> 0) "
         "SELECT type FROM base ORDER BY depth DESC LIMIT 1";
-  return on.ask(query.c_str(), until).map([](const result_ptr& base) {
+  return on.ask(query.c_str(), until).transform([](const result_ptr& base) {
     return static_cast<Oid>(std::stoul(PQgetvalue(base.get(), 0, 0)));
   });
 }
@@ -80,7 +80,7 @@ prepared_statements::describe(std::span<const std::string_view> texts,
   const bool is_limited = !lock_limit_.empty()
                           && PQtransactionStatus(link_.raw()) == PQTRANS_IDLE;
   if (PQenterPipelineMode(link_.raw()) == 0)
-    return refusal{0, link_.broken().value()};
+    return refusal{0, link_.broken().error()};
   for (const auto& [which, name] : sent)
     if (auto ok = send(texts[which], name, is_limited); !ok)
       return refusal{which, ok.error()};
@@ -93,7 +93,7 @@ prepared_statements::describe(std::span<const std::string_view> texts,
       p->name = std::move(name);
   }
   if (PQexitPipelineMode(link_.raw()) == 0)
-    return refusal{0, link_.broken().value()};
+    return refusal{0, link_.broken().error()};
   std::optional<refusal> first;
   for (std::size_t i = 0; i < sent.size(); ++i) {
     const auto which = sent[i].first;
@@ -110,7 +110,7 @@ expected<void> prepared_statements::keep(std::string_view text,
   for (auto& type : described.parameters) {
     const auto base = resolve_domain(link_, type, until);
     if (!base)
-      return tl::make_unexpected(base.error());
+      return std::unexpected(base.error());
     type = *base;
   }
   if (std::ranges::any_of(described.parameters, rounds_values))
@@ -145,16 +145,16 @@ expected<prepared> prepared_statements::receive(deadline until,
   for (int commands = is_limited ? -1 : 0; commands < 2;) {
     auto result = link_.next(until);
     if (!result)
-      return tl::make_unexpected(result.error());
+      return std::unexpected(result.error());
     if (!*result)
       ++commands;
     else if (PQresultStatus(result->get()) == PGRES_FATAL_ERROR)
-      description = tl::make_unexpected(link_.refused(result->get()));
+      description = std::unexpected(link_.refused(result->get()));
     else if (description && commands == 1)
       description = described_by(result->get());
   }
   if (auto sync = link_.next(until); !sync)
-    return tl::make_unexpected(sync.error());
+    return std::unexpected(sync.error());
   return description;
 }
 

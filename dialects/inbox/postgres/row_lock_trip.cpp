@@ -37,21 +37,21 @@ public:
 
   expected<std::vector<settled>> settle() {
     if (settle_error_)
-      return tl::make_unexpected(*settle_error_);
+      return std::unexpected(*settle_error_);
     const auto& came = came_.front();
     if (came.is_stale
         && !came.is_done()) // the next transaction prepares it again
       retries_.allow(sent_.front(), came);
     if (came.why && sent_.front().size() == 1) // a COMMIT alone writes nothing
-      return tl::make_unexpected(*came.why);
-    return commit_result(came).and_then([&] { return answer(came); }).map([&] {
-      return std::move(results_);
-    });
+      return std::unexpected(*came.why);
+    return commit_result(came)
+      .and_then([&] { return answer(came); })
+      .transform([&] { return std::move(results_); });
   }
 
   expected<claimed_rows> claim() {
     if (claim_error_)
-      return tl::make_unexpected(*claim_error_);
+      return std::unexpected(*claim_error_);
     auto& steps = sent_.back();
     auto& came = came_.back();
     // A settlement that fails leaves its transaction open, and the claim behind
@@ -59,11 +59,11 @@ public:
     for (bool is_first = true; !came.is_done(); is_first = false) {
       const bool was_not_run = is_first && came.why->native() == not_run;
       if (on_.on.is_lost() || !(was_not_run || retries_.allow(steps, came)))
-        return tl::make_unexpected(*came.why);
+        return std::unexpected(*came.why);
       on_.roll_back();
       auto again = opened_claim();
       if (!again)
-        return tl::make_unexpected(again.error());
+        return std::unexpected(again.error());
       steps = std::move(*again);
       came = on_.run(steps);
     }
@@ -99,7 +99,7 @@ private:
         if (auto undone = on_.on.run(sql::after_handler(what).data(),
                                      on_.until());
             !undone)
-          return tl::make_unexpected(undone.error());
+          return std::unexpected(undone.error());
       steps.push_back(on_.command(sql::after_handler(what)));
     }
     const auto first = sql::write_of(request_.settlements.front());
@@ -108,7 +108,7 @@ private:
                                      {&first.id, 1}, now_)
                          : add_batches(steps);
     if (!added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
     steps.push_back(on_.command("COMMIT"));
     return steps;
   }

@@ -109,17 +109,18 @@ expected<void> add_sequence_lag(inbox::connection& link,
     lags.push_back(std::move(lag));
     return {};
   }
-  return link.execute(use.comparison(), {}).map([&](const execution& found) {
-    const auto next = found.rows->at(0, 0).as_integer();
-    const auto highest = found.rows->at(0, 1).as_integer();
-    if (!highest || next > highest)
-      return;
-    lag.is_known = next.has_value();
-    lag.next = next.value_or(0);
-    lag.highest = *highest;
-    lag.repair = use.move_past(*highest);
-    lags.push_back(std::move(lag));
-  });
+  return link.execute(use.comparison(), {})
+    .transform([&](const execution& found) {
+      const auto next = found.rows->at(0, 0).as_integer();
+      const auto highest = found.rows->at(0, 1).as_integer();
+      if (!highest || next > highest)
+        return;
+      lag.is_known = next.has_value();
+      lag.next = next.value_or(0);
+      lag.highest = *highest;
+      lag.repair = use.move_past(*highest);
+      lags.push_back(std::move(lag));
+    });
 }
 
 } // namespace
@@ -136,13 +137,13 @@ online_changes::find_sequence_lags(inbox::connection& link,
                        : value{}};
   const auto uses = link.execute(sequences_query, names);
   if (!uses)
-    return tl::make_unexpected(uses.error());
+    return std::unexpected(uses.error());
   std::vector<sequence_lag> lags;
   for (std::size_t at = 0; at < uses->rows->size(); ++at)
     if (auto added = add_sequence_lag(link, sequence_use{row{uses->rows, at}},
                                       lags);
         !added)
-      return tl::make_unexpected(added.error());
+      return std::unexpected(added.error());
   return lags;
 }
 

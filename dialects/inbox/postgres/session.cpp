@@ -19,14 +19,14 @@ expected<void> bind_once(segment& to, session& on, const statement& s,
                          const bindings& with) {
   const auto how = on.known(s.text);
   if (!how)
-    return tl::make_unexpected(how.error());
+    return std::unexpected(how.error());
   if (!std::exchange((*how)->is_checked, true))
     if (auto fits = check_types(s, **how, with.of.description); !fits) {
       on.statements.forget(s.text);
       return fits;
     }
   return bind(s, **how, with, to.get_allocator().resource())
-    .map([&](arguments bound) {
+    .transform([&](arguments bound) {
       to.push_back({s.text, *how, std::move(bound)});
     });
 }
@@ -57,7 +57,7 @@ expected<const prepared*> session::known(std::string_view text) {
     return found;
   const std::string_view texts[] = {text};
   if (auto refused = statements.prepare(texts, until()))
-    return tl::make_unexpected(std::move(refused->why));
+    return std::unexpected(std::move(refused->why));
   return statements.find(text);
 }
 
@@ -71,7 +71,7 @@ expected<duration> due_step(session& on, const statement_set& set, event what) {
   const auto how = on.known(looks ? set.at(event::acquire).front().text
                                   : set.claims().front().text.text);
   if (!how && (how.error().is_retryable() || on.in_transaction()))
-    return tl::make_unexpected(how.error());
+    return std::unexpected(how.error());
   if (!how)
     return duration{1};
   const auto& columns = (*how)->columns;
@@ -148,8 +148,7 @@ expected<void> commit_result(const segment_result& came) {
   if (came.is_done())
     return {};
   const bool is_known = came.is_answered || !came.is_sent;
-  return tl::make_unexpected(is_known ? *came.why
-                                      : sql::unknown_after(*came.why));
+  return std::unexpected(is_known ? *came.why : sql::unknown_after(*came.why));
 }
 
 expected<bool> write_row(session& on, const statement_set& set,
@@ -163,12 +162,12 @@ expected<bool> write_row(session& on, const statement_set& set,
     add_opening(steps, on, opened_by);
   if (auto added = add_event(steps, on, set, s.what, row, {&row.id, 1}, now);
       !added)
-    return tl::make_unexpected(added.error());
+    return std::unexpected(added.error());
   if (steps.empty())
     return true;
   const auto came = on.run(steps);
   if (!came.is_done())
-    return tl::make_unexpected(*came.why);
+    return std::unexpected(*came.why);
   return !set.checks_hold(s.what) || affected_by(came.results.back().get()) > 0;
 }
 
@@ -188,15 +187,15 @@ expected<claimed_rows> fetch_rows(session& on, const statement_set& set,
               steps, on, text,
               {.of = set.of(), .now = now, .ids = ids.subspan(i, at_once)});
             !added)
-          return tl::make_unexpected(added.error());
+          return std::unexpected(added.error());
       const auto came = on.run(steps);
       if (!came.is_done())
-        return tl::make_unexpected(*came.why);
+        return std::unexpected(*came.why);
       std::vector<shared_rows> sets;
       for (const auto& result : came.results) {
         auto rows = read_rows(result.get());
         if (!rows)
-          return tl::make_unexpected(rows.error());
+          return std::unexpected(rows.error());
         sets.push_back(std::move(*rows));
       }
       return sets;
@@ -276,17 +275,19 @@ expected<segment> claim_steps(session& on, const trip& request, time_point now,
                       .turn = arrays,
                       .skipped = order.skipped.get()};
   if (auto added = add_steps(steps, on, set.at(event::guard), with); !added)
-    return tl::make_unexpected(added.error());
+    return std::unexpected(added.error());
   const auto& claim = maybe_waiting(on, set.of(), claim_text(on, set, order),
                                     steps);
-  return add_step(steps, on, claim, with).map([&] { return std::move(steps); });
+  return add_step(steps, on, claim, with).transform([&] {
+    return std::move(steps);
+  });
 }
 
 expected<claimed_rows> read_claim(const trip& request, time_point now,
                                   const PGresult* result) {
   const auto& set = *request.statements;
   const auto& order = *request.claim;
-  return read_rows(result).map([&](shared_rows rows) {
+  return read_rows(result).transform([&](shared_rows rows) {
     return sql::claim_result(set, order, set.claim(order.limit).limit,
                              std::move(rows), now);
   });

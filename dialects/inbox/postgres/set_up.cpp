@@ -75,7 +75,7 @@ expected<void> check_client_during_statements(session& s) {
   return s.on
     .run("SELECT set_config('client_connection_check_interval', '1s', false)",
          within(s.settings.connect_timeout))
-    .map([](const result_ptr&) {});
+    .transform([](const result_ptr&) {});
 }
 
 /// An SQL_ASCII database stores any bytes. If the server validated them as
@@ -89,7 +89,7 @@ expected<void> adapt_to_encoding(session& s) {
   return s.on
     .ask("SET client_encoding = 'SQL_ASCII'",
          within(s.settings.connect_timeout))
-    .map([](const result_ptr&) {});
+    .transform([](const result_ptr&) {});
 }
 
 /// Citus cannot run an INSERT ... SELECT by a generic plan. By default it waits
@@ -100,7 +100,8 @@ expected<void> adapt_to_citus(session& s) {
   const auto text
     = "SET plan_cache_mode = auto; SET citus.node_connection_timeout = "
       + std::to_string(timeout / 1ms);
-  return s.on.ask(text.c_str(), within(timeout)).map([](const result_ptr&) {});
+  return s.on.ask(text.c_str(), within(timeout))
+    .transform([](const result_ptr&) {});
 }
 
 std::string set_up_sql(const session& s, bool is_pooled,
@@ -126,7 +127,7 @@ expected<server_facts> check_server(int number, std::string_view version,
   server_facts facts{"PostgreSQL",
                      std::string{version.substr(0, version.find(' '))}};
   if (rules.accepts)
-    return rules.check(banner).map([&] { return facts; });
+    return rules.check(banner).transform([&] { return facts; });
   if (banner.find("CockroachDB") != std::string_view::npos)
     return refuse(errc::server_too_old,
                   "the server is CockroachDB, whose row locks differ from "
@@ -143,7 +144,7 @@ expected<server_facts> set_up(session& s, bool is_pooled,
   const auto text = set_up_sql(s, is_pooled, rules);
   auto result = s.on.ask(text.c_str(), within(s.settings.connect_timeout));
   if (!result)
-    return tl::make_unexpected(result.error());
+    return std::unexpected(result.error());
   if (is_pooled
       && PQgetvalue(result->get(), 0, 1) != std::string_view{"read committed"})
     return refuse(
@@ -159,7 +160,7 @@ expected<server_facts> set_up(session& s, bool is_pooled,
   if (adapted && !is_pooled && s.on.is_citus())
     adapted = adapt_to_citus(s);
   if (!adapted)
-    return tl::make_unexpected(adapted.error());
+    return std::unexpected(adapted.error());
   const char* version = PQparameterStatus(s.on.raw(), "server_version");
   return check_server(PQserverVersion(s.on.raw()),
                       version ? version : "unknown",

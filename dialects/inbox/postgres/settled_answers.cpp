@@ -8,7 +8,7 @@ namespace inbox::postgres {
 expected<void> sent_batch::send(session& on, expected<segment> built) {
   came = {};
   if (!built)
-    return tl::make_unexpected(built.error());
+    return std::unexpected(built.error());
   steps = std::move(*built);
   came = on.run(steps);
   return commit_result(came);

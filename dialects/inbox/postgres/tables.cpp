@@ -273,23 +273,23 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
   const value values[] = {name, value{use.is_queue}};
   const auto columns = p.on.execute(columns_query, values);
   if (!columns)
-    return tl::make_unexpected(columns.error());
+    return std::unexpected(columns.error());
   if (columns->rows->size() == 0)
     return missing_table(which);
   const auto told = p.on.execute(table_query, {&name, 1});
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   if (told->rows->size() == 0) // a migration renamed it after the first query
     return missing_table(which);
   const auto hazards = find_hazards(p, which, level::advice);
   if (!hazards)
-    return tl::make_unexpected(hazards.error());
+    return std::unexpected(hazards.error());
   table_facts facts{stored_columns_in(*columns->rows),
                     table_judge{*told->rows, which, use}.judge()};
   if (use.is_queue && p.speaks.is_for_citus()) {
     const auto placement = check_citus_placement(p);
     if (!placement)
-      return tl::make_unexpected(placement.error());
+      return std::unexpected(placement.error());
     facts.found.insert(facts.found.begin(), placement->begin(),
                        placement->end());
   }
@@ -316,7 +316,7 @@ expected<std::string> read_schema_version(inbox::connection& on,
                                           const table_name& which) {
   const auto name = quoted_text(dialect{}.quote_table(which));
   return ask(on, version_query + ("to_regclass(" + name + ")"))
-    .map([](const auto& version) { return version.value_or(""); });
+    .transform([](const auto& version) { return version.value_or(""); });
 }
 
 } // namespace inbox::postgres

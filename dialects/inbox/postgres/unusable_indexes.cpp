@@ -151,7 +151,7 @@ findings find_unusable_indexes(const sql::check_context& context,
                                const std::string& claim_index) {
   const value name{context.speaks.quote_table(context.of.description.name())};
   const auto indexes
-    = context.on.execute(indexes_query, {&name, 1}).map(indexes_from);
+    = context.on.execute(indexes_query, {&name, 1}).transform(indexes_from);
   if (!indexes)
     return {not_told("index", indexes.error())};
   findings found;

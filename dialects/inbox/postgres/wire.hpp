@@ -84,7 +84,7 @@ bool try_add_cell(row_set::builder& out, std::string_view octets, Oid type,
                   bool is_binary);
 
 /// The error for a value that `try_add_cell` has refused.
-tl::unexpected<failure> unreadable_cell(Oid type);
+std::unexpected<failure> unreadable_cell(Oid type);
 
 /// Every row of a result, in its order.
 /// @returns `errc::wrong_type` when a value does not read.

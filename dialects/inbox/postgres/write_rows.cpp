@@ -22,13 +22,13 @@ expected<std::vector<bool>> write_rows(session& on, const statement_set& set,
     on.limit_lock_waits(steps);
   const auto first_result = steps.size();
   if (auto added = add_writes(steps, on, set, batches, now); !added)
-    return tl::make_unexpected(added.error());
+    return std::unexpected(added.error());
   const auto came = on.run(steps);
   if (came.why) {
     // A statement that a schema change has outdated is prepared again.
     if (came.is_stale)
       on.statements.forget_outdated();
-    return tl::make_unexpected(*came.why);
+    return std::unexpected(*came.why);
   }
   settled_answers{set, {}}.read(batches, came, first_result);
   std::vector<bool> held;

@@ -7,7 +7,7 @@ namespace inbox::rabbitmq {
 
 namespace {
 
-tl::unexpected<failure> invalid_url(const std::string& why) {
+std::unexpected<failure> invalid_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the RabbitMQ URL " + why);
 }
 

@@ -62,7 +62,7 @@ expected<void> confirm_channel::publish_one(const outgoing& message,
   broken_ = !outcome;
   if (!outcome || !alone)
     return outcome;
-  return await_confirms(limit).map([&] {
+  return await_confirms(limit).transform([&] {
     largest_confirmed_ = size;
     connection_.cork(true);
   });
@@ -126,7 +126,7 @@ expected<void> confirm_channel::await_confirms(const time_limit& limit) {
     const auto frame = connection_.next_frame(limit);
     if (!frame) {
       broken_ = true;
-      return tl::unexpected{frame.error()};
+      return std::unexpected{frame.error()};
     }
     if (!*frame)
       return stalled();
@@ -167,7 +167,7 @@ void confirm_channel::on_frame(const amqp_frame_t& frame) {
     blocked_reason_.reset();
 }
 
-tl::unexpected<failure> confirm_channel::stalled() const {
+std::unexpected<failure> confirm_channel::stalled() const {
   return refuse(errc::connect,
                 blocked_reason_
                   ? "RabbitMQ has blocked publishers: " + *blocked_reason_

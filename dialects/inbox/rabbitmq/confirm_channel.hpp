@@ -37,7 +37,7 @@ private:
   expected<void> reserve(std::size_t bytes, const time_limit& limit);
   expected<void> await_confirms(const time_limit& limit);
   void on_frame(const amqp_frame_t& frame);
-  tl::unexpected<failure> stalled() const;
+  std::unexpected<failure> stalled() const;
 
   connection connection_;
   std::string exchange_;

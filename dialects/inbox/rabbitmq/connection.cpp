@@ -48,12 +48,12 @@ errc code_of_reply(int reply_code) {
 }
 
 template <class Close>
-tl::unexpected<failure> closed_by_broker(const amqp_method_t& method) {
+std::unexpected<failure> closed_by_broker(const amqp_method_t& method) {
   const auto& close = *static_cast<const Close*>(method.decoded);
-  return tl::unexpected{failure{
+  return std::unexpected{failure{
     code_of_reply(close.reply_code),
     "RabbitMQ reported: " + to_printable(text_of(close.reply_text), 300)}
-                          .with_native(std::to_string(close.reply_code))};
+                           .with_native(std::to_string(close.reply_code))};
 }
 
 } // namespace
@@ -85,7 +85,7 @@ expected<void> connection::open_socket(const address& broker,
                                        const time_limit& limit) {
   const auto socket = new_socket(state_, broker);
   if (!socket)
-    return tl::unexpected{socket.error()};
+    return std::unexpected{socket.error()};
   auto timeout = to_timeval(limit.left());
   const int status = amqp_socket_open_noblock(*socket, broker.host.c_str(),
                                               broker.port, &timeout);
@@ -133,7 +133,7 @@ connection::next_frame(const time_limit& limit) {
   auto outcome = outcome_of(status);
   if (outcome && frame.frame_type == AMQP_FRAME_METHOD)
     outcome = check_for_close(frame.payload.method);
-  return outcome.map([&] { return std::optional{frame}; });
+  return outcome.transform([&] { return std::optional{frame}; });
 }
 
 expected<void> connection::wait_for_room(const time_limit& limit) {

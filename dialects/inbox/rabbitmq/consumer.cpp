@@ -14,7 +14,7 @@ expected<void> consumer::open(const address& broker, const std::string& queue,
     std::clamp<std::size_t>(batch_size, 1, 32'000));
   return connection_.open(broker, limit)
     .and_then([&] { return subscribe(limit); })
-    .map([this] {
+    .transform([this] {
       if (const auto seconds = amqp_get_heartbeat(connection_.handle());
           seconds > 0)
         heartbeats_ = std::jthread{
@@ -33,7 +33,7 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t most,
       arrived_.empty() ? limit
                        : time_limit::after(std::min(linger, limit.left())));
     if (!has_frame)
-      return tl::unexpected{has_frame.error()};
+      return std::unexpected{has_frame.error()};
     if (!*has_frame)
       break;
   }
@@ -51,7 +51,7 @@ expected<std::vector<outgoing>> consumer::receive(std::size_t most,
 expected<bool> consumer::read_frame(const time_limit& limit) {
   const auto frame = connection_.next_frame(limit);
   if (!frame || !*frame)
-    return frame.map([](const auto&) { return false; });
+    return frame.transform([](const auto&) { return false; });
   if (method_in<amqp_basic_cancel_t>(**frame, AMQP_BASIC_CANCEL_METHOD))
     return refuse(errc::no_route, "RabbitMQ ended the subscription; the "
                                   "queue was deleted or its node is down");
@@ -74,7 +74,7 @@ expected<void> consumer::round_trip(const time_limit& limit) {
   amqp_basic_qos_t request{
     .prefetch_size = 0, .prefetch_count = prefetch_, .global = 0};
   ++awaited_replies_;
-  auto has_frame = send(AMQP_BASIC_QOS_METHOD, &request).map([] {
+  auto has_frame = send(AMQP_BASIC_QOS_METHOD, &request).transform([] {
     return true;
   });
   while (has_frame == true && awaited_replies_ > 0
@@ -82,7 +82,7 @@ expected<void> consumer::round_trip(const time_limit& limit) {
     has_frame = read_frame(limit);
   if (has_frame == false)
     return connection_.outcome_of(AMQP_STATUS_TIMEOUT);
-  return has_frame.map([](bool) {});
+  return has_frame.transform([](bool) {});
 }
 
 expected<void> consumer::send(amqp_method_number_t method, void* fields) {

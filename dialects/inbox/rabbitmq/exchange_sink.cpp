@@ -69,7 +69,7 @@ private:
                                 "the batch was cancelled or timed out")};
     auto channel = idle_.borrow(broker_, limit);
     if (!channel)
-      return {.outcome = tl::unexpected{channel.error()}};
+      return {.outcome = std::unexpected{channel.error()}};
     auto done = (*channel)->publish(batch, results, limit, on_confirm);
     if (done.outcome || (*channel)->is_open())
       idle_.put_back(std::move(*channel));
@@ -87,7 +87,7 @@ private:
 
 expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
-  return address::parse(url).map([&](address broker) -> shared_sink {
+  return address::parse(url).transform([&](address broker) -> shared_sink {
     return std::make_shared<exchange_sink>(std::move(broker), settings.timeout);
   });
 }

@@ -49,7 +49,7 @@ expected<amqp_socket_t*> new_socket(amqp_connection_state_t state,
     return refuse(errc::connect, "rabbitmq-c could not create a socket");
   if (!broker.tls)
     return socket;
-  return configure_tls(socket, broker).map([&] { return socket; });
+  return configure_tls(socket, broker).transform([&] { return socket; });
 }
 
 } // namespace inbox::rabbitmq

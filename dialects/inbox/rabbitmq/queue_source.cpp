@@ -91,7 +91,7 @@ private:
     return !got && got.error().message().find("stream") != std::string::npos;
   }
 
-  tl::unexpected<failure> stream_error() const {
+  std::unexpected<failure> stream_error() const {
     return refuse(
       errc::no_route,
       "the queue " + settings_.topic
@@ -126,7 +126,7 @@ expected<shared_source> make_source(std::string_view url,
   if (settings.topic.empty() || settings.topic.size() > max_short_string)
     return refuse(errc::invalid_setting,
                   "a RabbitMQ source needs a queue name of 1 to 255 bytes");
-  return address::parse(url).map([&](address broker) -> shared_source {
+  return address::parse(url).transform([&](address broker) -> shared_source {
     return std::make_shared<queue_source>(std::move(broker), settings);
   });
 }

@@ -11,7 +11,7 @@ namespace inbox::redis {
 
 namespace {
 
-tl::unexpected<failure> unreadable(std::string_view what) {
+std::unexpected<failure> unreadable(std::string_view what) {
   return refuse(errc::unknown_database,
                 "the Redis URL has " + std::string{what}
                   + "; write redis://user:password@host:port or "
@@ -135,15 +135,15 @@ expected<address> read_address(std::string_view url, bool has_other_options) {
   address a;
   a.uses_tls = scheme == "rediss";
   if (auto read = read_place(place, a); !read)
-    return tl::make_unexpected(read.error());
+    return std::unexpected(read.error());
   if (auto read = read_paths(setting, has_other_options, a); !read)
-    return tl::make_unexpected(read.error());
+    return std::unexpected(read.error());
   if (a.host.empty() && a.socket.empty())
     return unreadable("no host");
   a.description = a.socket.empty()
                     ? "redis at " + a.host + ":" + std::to_string(a.port)
                     : "redis at a local socket";
-  return check_tls_options(a).map([&a] { return std::move(a); });
+  return check_tls_options(a).transform([&a] { return std::move(a); });
 }
 
 } // namespace inbox::redis

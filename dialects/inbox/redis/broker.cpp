@@ -54,14 +54,15 @@ public:
       return std::shared_ptr<void>{};
     auto all = std::make_shared<subscriber>(where_, settings_, store_, queues,
                                             wake);
-    return all->start().map([&all] { return std::shared_ptr<void>{all}; });
+    return all->start().transform(
+      [&all] { return std::shared_ptr<void>{all}; });
   }
 
 private:
   /// Its delivery has ended already, so that nobody else can be told.
   static expected<void> return_letter(const outgoing& message, kept_links& to,
                                       const log_sink& log) {
-    auto sent = to.publish(message).map([](std::size_t) {});
+    auto sent = to.publish(message).transform([](std::size_t) {});
     if (!sent)
       log(
         {log_level::error,
@@ -80,7 +81,8 @@ private:
 } // namespace
 
 broker::broker(std::string_view url, broker_settings settings)
-  : to_{read_address(url).map([&settings](address where) -> shared_database {
+  : to_{
+    read_address(url).transform([&settings](address where) -> shared_database {
       if (std::exchange(where.database, 0) != 0 && settings.log)
         settings.log(
           {.level = log_level::warning,
@@ -93,7 +95,7 @@ broker::broker(std::string_view url, broker_settings settings)
 
 publisher broker::as_publisher() const {
   return publisher{[to = to_](const outgoing& message) -> expected<void> {
-    return to ? (*to)->send(message) : tl::make_unexpected(to.error());
+    return to ? (*to)->send(message) : std::unexpected(to.error());
   }};
 }
 

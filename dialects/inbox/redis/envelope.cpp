@@ -31,9 +31,10 @@ std::optional<opened> open(std::string_view octets) {
 expected<std::string> wrap(const outgoing& message) {
   if (message.headers.empty() && !open(message.payload))
     return message.payload;
-  return to_json(message.headers).map([&message](const std::string& headers) {
-    return std::string{mark} + headers + '\n' + message.payload;
-  });
+  return to_json(message.headers)
+    .transform([&message](const std::string& headers) {
+      return std::string{mark} + headers + '\n' + message.payload;
+    });
 }
 
 outgoing unwrap(std::string name, std::string_view octets) {

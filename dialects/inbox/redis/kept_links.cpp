@@ -12,17 +12,17 @@ namespace {
 expected<std::size_t> publish_by(link& by, const outgoing& message,
                                  std::string_view octets, instant until) {
   if (auto sent = by.send({"PUBLISH", message.name, octets}, until); !sent)
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   const auto answer = by.receive(until);
   if (answer)
     return static_cast<std::size_t>((*answer)->integer);
   const auto& why = answer.error();
   // A refusal, such as BUSY, is an outage unless it is about this channel.
   if (why.code() == errc::statement && why.native() != "NOPERM")
-    return tl::make_unexpected(
+    return std::unexpected(
       failure{errc::connect, why.message()}.with_native(why.native()));
   if (why.code() != errc::connection_lost && why.code() != errc::timed_out)
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   return refuse(
     errc::outcome_unknown,
     "the message may or may not have been published: " + why.message());
@@ -40,7 +40,7 @@ kept_links::kept_links(address to, const broker_settings& settings)
 expected<std::size_t> kept_links::publish(const outgoing& message) {
   const auto octets = wrap(message);
   if (!octets)
-    return tl::make_unexpected(octets.error());
+    return std::unexpected(octets.error());
   const auto until = std::chrono::steady_clock::now() + timeout_;
   if (!free_.try_acquire_until(until))
     return refuse(errc::timed_out, "no Redis connection became free in time; "

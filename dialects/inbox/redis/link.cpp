@@ -36,12 +36,12 @@ int poll_socket(int socket, short events, instant until,
 
 /// What a server says instead of an answer begins with a word for programs. It
 /// repeats a command that it does not know, and that may hold a payload.
-tl::unexpected<failure> refusal_of(std::string_view said) {
+std::unexpected<failure> refusal_of(std::string_view said) {
   const auto word = said.substr(0, said.find(' '));
   const bool is_login = word == "NOAUTH" || word == "DENIED";
   const bool is_away = word == "LOADING"
                        || said.starts_with("ERR max number of clients");
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{is_login  ? errc::login_refused
             : is_away ? errc::connect
                       : errc::statement,
@@ -72,7 +72,7 @@ expected<void> link::open(const address& to, instant until,
     return select_database(to, until);
   const auto& why = in.error();
   if (why.code() == errc::closed || why.code() == errc::login_refused)
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   auto text = to.description + " cannot be reached: " + why.message();
   // A server that expects another protocol is silent, or only disconnects.
   if (to.uses_tls && why.code() != errc::connect)
@@ -102,7 +102,7 @@ expected<void> link::connect(const address& to, instant until) {
   if (!to.uses_tls)
     return {};
   return tls_channel::start(*context_, to)
-    .map([this](std::unique_ptr<tls_channel> channel) {
+    .transform([this](std::unique_ptr<tls_channel> channel) {
       tls_ = std::move(channel);
     });
 }
@@ -117,7 +117,7 @@ expected<void> link::log_in(const address& to, instant until) {
     if (accepted)
       return {};
     if (!context_)
-      return tl::make_unexpected(accepted.error());
+      return std::unexpected(accepted.error());
   }
   const bool has_login = !to.user.empty() || !to.password.empty();
   const auto answer = !has_login ? ask({"PING"}, until)
@@ -130,12 +130,12 @@ expected<void> link::log_in(const address& to, instant until) {
   if (why.code() == errc::statement && !has_login)
     return {}; // a user may be allowed to publish and not to ping
   if (why.code() != errc::statement && why.code() != errc::login_refused)
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   // Not in the server's words, in which the password may be.
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::login_refused,
     to.description + " refused the login; check user and password in the URL"}
-                               .with_native(why.native()));
+                           .with_native(why.native()));
 }
 
 expected<void> link::select_database(const address& to, instant until) {
@@ -201,7 +201,7 @@ expected<reply> link::receive(instant until, std::size_t max_bytes) {
       return lose(errc::too_large, "the reply is too long");
     const auto buffered = context_->reader->len;
     if (auto ready = wait(POLLIN, until); !ready)
-      return tl::make_unexpected(ready.error());
+      return std::unexpected(ready.error());
     if (auto done = tls_ ? tls_->read() : read(); !done)
       return lose(errc::connection_lost, done.error().message());
     bytes += context_->reader->len - buffered;
@@ -222,7 +222,7 @@ expected<void> link::wait(short events, instant until) {
   }
 }
 
-tl::unexpected<failure> link::lose(errc code, std::string why) {
+std::unexpected<failure> link::lose(errc code, std::string why) {
   tls_.reset();
   context_.reset();
   return refuse(code, std::move(why));

@@ -80,7 +80,7 @@ private:
   expected<short> write(std::string_view& rest);
   expected<void> read();
   expected<void> wait(short events, instant until);
-  tl::unexpected<failure> lose(errc code, std::string why);
+  std::unexpected<failure> lose(errc code, std::string why);
 
   std::unique_ptr<redisContext, close> context_;
   std::unique_ptr<tls_channel> tls_; ///< null without TLS

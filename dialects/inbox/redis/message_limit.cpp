@@ -46,7 +46,7 @@ expected<void> check_message_size(link& server, std::size_t size,
       return {};
     const auto buffer = ask_subscriber_buffer(server, until);
     if (!buffer)
-      return tl::make_unexpected(buffer.error());
+      return std::unexpected(buffer.error());
     limit = usable_part_of(*buffer);
   }
   if (size <= limit)

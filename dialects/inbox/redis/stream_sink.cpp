@@ -95,7 +95,7 @@ private:
         [&] { return connection.receive(until); });
       result = result_of_xadd(answer);
       if (result.status == send_status::unknown)
-        intact = tl::make_unexpected(answer.error());
+        intact = std::unexpected(answer.error());
     }
     return results;
   }
@@ -130,7 +130,7 @@ private:
 
 expected<shared_sink> make_sink(std::string_view url,
                                 const sink_settings& settings) {
-  return read_stream_url(url).map([&](stream_url target) -> shared_sink {
+  return read_stream_url(url).transform([&](stream_url target) -> shared_sink {
     return std::make_shared<stream_sink>(std::move(target), settings.timeout);
   });
 }

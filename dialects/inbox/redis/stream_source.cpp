@@ -95,12 +95,12 @@ private:
     return std::chrono::steady_clock::now() + settings_.timeout;
   }
 
-  tl::unexpected<failure> disconnect(const failure& why) {
+  std::unexpected<failure> disconnect(const failure& why) {
     connection_ = {};
     ids_.clear();
     if (why.code() == errc::login_refused || why.code() == errc::no_route
         || why.code() == errc::connect)
-      return tl::make_unexpected(why);
+      return std::unexpected(why);
     return refuse(errc::connect, description() + ": " + why.message());
   }
 
@@ -126,7 +126,7 @@ private:
     // command reports that it does not.
     if (created || !created.error().native().empty())
       return {};
-    return tl::make_unexpected(created.error());
+    return std::unexpected(created.error());
   }
 
   /// Takes over what other consumers of the group have left unacknowledged for
@@ -141,7 +141,7 @@ private:
          "10000", cursor, "COUNT", "1000", "JUSTID"},
         deadline());
       if (!claimed && claimed.error().native().empty())
-        return tl::make_unexpected(claimed.error());
+        return std::unexpected(claimed.error());
       if (!claimed && claimed.error().native() == "NOGROUP")
         break;        // The next command reports that.
       if (!claimed) { // before Redis 6.2, or without the permission
@@ -180,7 +180,7 @@ private:
                                           shared_consumer},
                                          deadline());
     if (!pending)
-      return tl::make_unexpected(pending.error());
+      return std::unexpected(pending.error());
     if (id_of(element_of(pending->get(), 0)) == ids_.front())
       return batch;
     return read_pending(limit);
@@ -193,7 +193,7 @@ private:
       if (!batch || !batch->empty() || ids_.empty())
         return batch;
       if (const auto answer = send_xack(); !answer)
-        return tl::make_unexpected(answer.error());
+        return std::unexpected(answer.error());
     }
   }
 
@@ -222,7 +222,7 @@ private:
     return connection_.send(command, deadline())
       .and_then(
         [&] { return connection_.receive(deadline() + block, max_bytes); })
-      .map([this](const reply& streams) {
+      .transform([this](const reply& streams) {
         return take(elements_of(element_of(element_of(streams.get(), 0), 1)));
       });
   }
@@ -272,9 +272,10 @@ expected<shared_source> make_source(std::string_view url,
     return refuse(errc::invalid_setting,
                   "a Redis source needs a topic, which is the stream's key, "
                   "and a group");
-  return read_stream_url(url).map([&](stream_url target) -> shared_source {
-    return std::make_shared<stream_source>(std::move(target), settings);
-  });
+  return read_stream_url(url).transform(
+    [&](stream_url target) -> shared_source {
+      return std::make_shared<stream_source>(std::move(target), settings);
+    });
 }
 
 } // namespace inbox::redis

@@ -7,8 +7,8 @@ namespace inbox::redis {
 
 namespace {
 
-tl::unexpected<failure> invalid_option(const std::string& name,
-                                       const std::string& allowed) {
+std::unexpected<failure> invalid_option(const std::string& name,
+                                        const std::string& allowed) {
   return refuse(errc::invalid_setting,
                 "the option " + name + " of a Redis URL must be " + allowed);
 }
@@ -48,13 +48,13 @@ expected<stream_url> read_stream_url(std::string_view url) {
                       : std::string{url};
   const auto parts = broker_url::parse(text);
   if (!parts)
-    return tl::make_unexpected(parts.error());
+    return std::unexpected(parts.error());
   auto server = read_address(parts->scheme + text.substr(parts->scheme.size()),
                              true);
   if (!server)
     return refuse(errc::invalid_setting, server.error().message());
   stream_url result{.server = std::move(*server)};
-  return read_options(*parts, result).map([&] { return result; });
+  return read_options(*parts, result).transform([&] { return result; });
 }
 
 } // namespace inbox::redis

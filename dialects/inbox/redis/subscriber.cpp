@@ -55,12 +55,12 @@ expected<link> subscriber::subscribe() const {
     words.push_back(each.first);
   link by;
   if (auto opened = by.open(to_, until, stop_.get_token()); !opened)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   if (auto sent = by.send(words, until); !sent)
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   for (std::size_t i = 0; i < queues_.size(); ++i)
     if (auto confirmed = by.receive(until); !confirmed)
-      return tl::make_unexpected(confirmed.error());
+      return std::unexpected(confirmed.error());
   return by;
 }
 

@@ -40,7 +40,7 @@ private:
   sigset_t previous_{};
 };
 
-tl::unexpected<failure> tls_failure(const SSL* ssl) {
+std::unexpected<failure> tls_failure(const SSL* ssl) {
   if (const auto result = SSL_get_verify_result(ssl); result != X509_V_OK)
     return refuse(errc::connect,
                   std::string{"its TLS certificate is not accepted: "}
@@ -144,7 +144,7 @@ tls_channel::start(redisContext& context, const address& server) {
   SSL_CTX_set_options(settings.get(), SSL_OP_NO_TLSv1 | SSL_OP_NO_TLSv1_1
                                         | SSL_OP_NO_RENEGOTIATION);
   if (auto loaded = load_certificates(settings.get(), server); !loaded)
-    return tl::make_unexpected(loaded.error());
+    return std::unexpected(loaded.error());
   std::unique_ptr<SSL, decltype(&SSL_free)> ssl{SSL_new(settings.get()),
                                                 SSL_free};
   if (!ssl || !require_host(ssl.get(), server.host))
@@ -170,7 +170,7 @@ expected<void> tls_channel::check_support() {
 
 expected<std::unique_ptr<tls_channel>> tls_channel::start(redisContext&,
                                                           const address&) {
-  return tl::make_unexpected(check_support().error());
+  return std::unexpected(check_support().error());
 }
 
 } // namespace inbox::redis

@@ -8,8 +8,8 @@ namespace inbox::sql {
 namespace {
 
 /// A refusal that names the subscription and the table.
-tl::unexpected<failure> refused(failure why, const subscription& s) {
-  return tl::unexpected(std::move(why).in_subscription(s.name).on_table(
+std::unexpected<failure> refused(failure why, const subscription& s) {
+  return std::unexpected(std::move(why).in_subscription(s.name).on_table(
     s.description.name().qualified()));
 }
 
@@ -58,7 +58,7 @@ expected<statement> insert(const dialect& speaks, const table& t,
   std::vector<fragment> values;
   for (const auto at : columns) {
     if (at >= t.columns().size())
-      return tl::unexpected(
+      return std::unexpected(
         failure{errc::invalid_description,
                 "there is no column at position " + std::to_string(at)}
           .on_table(t.name().qualified())

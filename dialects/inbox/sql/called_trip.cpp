@@ -100,7 +100,7 @@ private:
                   });
     if (kind_ == form::lease || !rows || rows->rows->size() == 0)
       rows = store::end_transaction(on_, std::move(rows));
-    return std::move(rows).map_error(
+    return std::move(rows).transform_error(
       [this](const failure& why) { return of_event(why, set_, event::claim); });
   }
 
@@ -118,7 +118,7 @@ private:
     if (is_held == true)
       is_held = settle_custom(on_, set_, steps_, row)
                   .and_then([this] { return on_.commit(); })
-                  .map([] { return true; });
+                  .transform([] { return true; });
     if (is_held != true)
       on_.roll_back();
     return result_of(row.delivery, is_held, set_, row.what);
@@ -129,7 +129,7 @@ private:
     if (kind_ == form::row_lock)
       return true;
     if (auto begun = steps_.begin(); !begun)
-      return tl::make_unexpected(begun.error());
+      return std::unexpected(begun.error());
     if (kind_ != form::lease)
       return true;
     auto held = row;

@@ -12,7 +12,7 @@ common_dialect::insert(const table& t, std::span<const std::uint16_t> columns,
 }
 
 expected<look_statements> common_dialect::look(const subscription& s) const {
-  return build(s).map([&](const auto&) { return sql::look(inspect(s)); });
+  return build(s).transform([&](const auto&) { return sql::look(inspect(s)); });
 }
 
 expected<statement> common_dialect::administer(const subscription& s,

@@ -40,7 +40,7 @@ expected<void> put_custom(statement_set& to, const dialect& speaks,
   if (t.has_custom(event::insert)) {
     auto insert = detail::custom_insert(speaks, t);
     if (!insert)
-      return tl::make_unexpected(insert.error());
+      return std::unexpected(insert.error());
     to.put(event::insert, {std::move(*insert)});
   }
   for (const auto e : custom_events) {
@@ -60,7 +60,7 @@ expected<void> put_custom(statement_set& to, const dialect& speaks,
         return good;
     auto statements = custom_statements(t, e, speaks, t.kind());
     if (!statements)
-      return tl::make_unexpected(statements.error());
+      return std::unexpected(statements.error());
     if (!statements->empty())
       to.put_custom(e, std::move(*statements));
   }
@@ -71,7 +71,7 @@ expected<std::vector<statement>>
 custom_statements(const table& t, event e, const dialect& speaks, form in) {
   const auto custom = find_custom(t.custom(), e, speaks.name());
   if (!custom)
-    return tl::make_unexpected(custom.error());
+    return std::unexpected(custom.error());
   std::vector<statement> statements;
   for (const auto& text :
        *custom ? (*custom)->texts : std::vector<std::string>{}) {

@@ -42,7 +42,7 @@ std::vector<value> sample_values(const statement& claim,
 
 expected<std::optional<std::string>> ask(connection& on,
                                          const std::string& query) {
-  return on.execute(query, {}).map(
+  return on.execute(query, {}).transform(
     [](const execution& told) -> std::optional<std::string> {
       if (told.rows->size() == 0)
         return std::nullopt;

@@ -11,7 +11,7 @@ expected<claimed_rows> fetch_rows(const statement_set& set, claimed_rows taken,
                                   const fetch_reader& read) {
   const auto& columns = taken.rows->columns();
   if (auto good = check_returned(set, event::claim, columns); !good)
-    return tl::make_unexpected(good.error());
+    return std::unexpected(good.error());
   if (taken.rows->size() == 0)
     return taken;
   const auto id = std::ranges::find(columns, set.description().id().name);
@@ -21,12 +21,12 @@ expected<claimed_rows> fetch_rows(const statement_set& set, claimed_rows taken,
     .and_then([&](const std::vector<shared_rows>& found) {
       return put_together(set, *taken.rows, found);
     })
-    .map([&](fetched_rows whole) -> claimed_rows {
+    .transform([&](fetched_rows whole) -> claimed_rows {
       taken.rows = std::move(whole.rows);
       taken.missing = std::move(whole.missing);
       return std::move(taken);
     })
-    .map_error(
+    .transform_error(
       [](failure why) { return std::move(why).at(to_string(event::fetch)); });
 }
 
@@ -40,7 +40,7 @@ expected<claimed_rows> call_fetch(const statement_set& set, claimed_rows taken,
     return inbox::detail::call_event(
              lend(), *set.query_of<rows_query>(event::fetch),
              event_request{.group = set.of().group(), .now = now, .ids = ids})
-      .map([](const shared_rows& rows) {
+      .transform([](const shared_rows& rows) {
         return std::vector<shared_rows>(rows->size() > 0 ? 1 : 0, rows);
       });
   };

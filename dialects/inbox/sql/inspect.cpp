@@ -454,8 +454,8 @@ look_statements look(const inspection& how) {
   return all;
 }
 
-tl::unexpected<failure> missing_table(const table_name& t) {
-  return tl::make_unexpected(
+std::unexpected<failure> missing_table(const table_name& t) {
+  return std::unexpected(
     failure{errc::schema, "there is no such table"}.on_table(t.qualified()));
 }
 

@@ -55,6 +55,6 @@ expected<statement> administer(inspection how, const admin_query& what,
 look_statements look(const inspection& how);
 
 /// Refuses a table that does not exist, by `errc::schema`.
-tl::unexpected<failure> missing_table(const table_name& t);
+std::unexpected<failure> missing_table(const table_name& t);
 
 } // namespace inbox::sql

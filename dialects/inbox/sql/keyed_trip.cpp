@@ -115,7 +115,7 @@ private:
                            .texts = {&text, 1},
                            .skipped = request_.claim->skipped.get()});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     auto all = claim_result(set_, *request_.claim, limit, {}, now_);
     std::optional<row_set::builder> taken;
     for (std::size_t at = 0; at < (*found)->size() && keyed_.size() < limit;
@@ -124,12 +124,12 @@ private:
                     std::string{(*found)->at(at, 1).as_octets().value_or("")}};
       auto got = lock(row);
       if (!got)
-        return tl::make_unexpected(got.error());
+        return std::unexpected(got.error());
       is_contended = is_contended || *got == locked::by_others;
       if (*got != locked::now)
         continue;
       if (auto done = take(std::move(row), taken); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     }
     for (const auto& row : keyed_)
       all.keys.push_back(row.key);
@@ -144,7 +144,7 @@ private:
   expected<locked> lock(const keyed_row& row) {
     if (std::ranges::count(keyed_, row.key, &keyed_row::key))
       return locked::before;
-    return ask(event::lock, row.key).map([](bool got) {
+    return ask(event::lock, row.key).transform([](bool got) {
       return got ? locked::now : locked::by_others;
     });
   }
@@ -155,7 +155,7 @@ private:
     auto found = on_.read({event::acquire, set_.at(event::acquire), &row.id});
     if (!found || (*found)->size() == 0) {
       release({row});
-      return found ? expected<void>{} : tl::make_unexpected(found.error());
+      return found ? expected<void>{} : std::unexpected(found.error());
     }
     if (!to)
       to.emplace((*found)->columns());
@@ -171,7 +171,7 @@ private:
       return call(what, *query, key);
     auto rows = on_.read({what, set_.at(what), nullptr, key});
     if (!rows)
-      return tl::make_unexpected(of_event(rows.error(), set_, what));
+      return std::unexpected(of_event(rows.error(), set_, what));
     if ((*rows)->size() == 0)
       return false;
     return says_yes((*rows)->at(0, 0));
@@ -191,11 +191,11 @@ private:
       {errc::connection_lost,
        "the custom " + std::string{to_string(what)}
          + " failed and may have left its key locked: " + why.message()});
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   }
 
-  tl::unexpected<failure> refused(const failure& why) const {
-    return tl::make_unexpected(of_event(why, set_, event::claim));
+  std::unexpected<failure> refused(const failure& why) const {
+    return std::unexpected(of_event(why, set_, event::claim));
   }
 
   key_holder& on_;

@@ -55,7 +55,7 @@ private:
   settled acknowledge(const settlement& row) {
     auto is_hit = write(row);
     if (is_hit == true)
-      is_hit = commit().map([] { return true; });
+      is_hit = commit().transform([] { return true; });
     auto result = result_of(row.delivery, is_hit, set_, row.what);
     if (result.went == how::failed && !on_.is_lost())
       result.went = how::held;
@@ -66,14 +66,14 @@ private:
     if (!steps_.commit_and_claim || !is_leased_ || !rest_.claim
         || !rest_.extensions.empty() || !rest_.read_backs.empty())
       return on_.commit();
-    return steps_.commit_and_claim(rest_).map(
+    return steps_.commit_and_claim(rest_).transform(
       [this](trip_result claimed) { after_commit_ = std::move(claimed); });
   }
 
   expected<bool> write(const settlement& row) {
     if (!is_leased_ || set_.checks_hold(row.what))
       return steps_.write(row);
-    return settle_custom(on_, set_, steps_, row).map([] { return true; });
+    return settle_custom(on_, set_, steps_, row).transform([] { return true; });
   }
 
   /// Begins the transaction for the handler of the claimed row. When that fails
@@ -95,12 +95,12 @@ private:
     back.settlements.push_back(
       {.what = event::release, .id = row->shared_id(), .held = row->held()});
     steps_.by_form(back);
-    claim = tl::make_unexpected(of_event(is_held.error(), set_, event::claim));
+    claim = std::unexpected(of_event(is_held.error(), set_, event::claim));
   }
 
   expected<bool> begin_and_hold(const delivery& row) {
     if (!is_leased_ || !steps_.locks_rows)
-      return steps_.begin().map([] { return true; });
+      return steps_.begin().transform([] { return true; });
     const settlement lock{
       .what = event::held, .id = row.shared_id(), .held = row.held()};
     return steps_.begin_and_write
@@ -123,11 +123,11 @@ expected<void> settle_custom(connection& database, const statement_set& set,
                              const lent_steps& steps, settlement job) {
   const auto* call = set.call_of(job.what);
   auto done = call ? inbox::detail::call_event(database.lend(), *call, job)
-                   : steps.write(job).map([](bool) {});
+                   : steps.write(job).transform([](bool) {});
   if (!done || set.description().kind() != form::lease)
     return done;
   job.what = event::clear_lease;
-  return steps.write(job).map([](bool) {});
+  return steps.write(job).transform([](bool) {});
 }
 
 trip_result run_lent(connection& on, const trip& request,

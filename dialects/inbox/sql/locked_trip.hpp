@@ -46,7 +46,7 @@ trip_result run_locked(Port&& port, const trip& request, bool in_transaction) {
                                      "the connection still holds claimed jobs; "
                                      "settle them or roll back first");
     holds_rows = stays_open || (rows && rows->rows->size() > 0);
-    result.claim = std::move(rows).map_error([&](const failure& why) {
+    result.claim = std::move(rows).transform_error([&](const failure& why) {
       return of_event(why, *request.statements, event::claim);
     });
   }

@@ -291,7 +291,7 @@ fragment is_past(const table_column& c) {
 
 expected<mending_statements> mend(const inspection& state, const mending& what,
                                   const mending_style& how) {
-  return check(what, how).map([&] {
+  return check(what, how).transform([&] {
     const auto in = find_rows(state, what, how);
     const auto* id = &in.id();
     const auto after_id = expression(id, "$ > ?", bound(meaning::id));

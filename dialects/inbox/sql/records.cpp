@@ -146,7 +146,7 @@ expected<void> put_custom(record_statements& to, const dialect& speaks,
                        event::recover}) {
     auto own = custom_statements(t, e, speaks, form::row_lock);
     if (!own)
-      return tl::make_unexpected(own.error());
+      return std::unexpected(own.error());
     if (!own->empty())
       to.custom.emplace(e, std::move(*own));
   }
@@ -175,11 +175,11 @@ expected<record_statements> records(const dialect& speaks, const table& t,
   record_statements all;
   auto built = check_roles(t)
                  .and_then([&] { return put_custom(all, speaks, t); })
-                 .map_error([&t](failure why) {
+                 .transform_error([&t](failure why) {
                    return std::move(why).on_table(t.name().qualified());
                  });
   if (!built)
-    return tl::make_unexpected(built.error());
+    return std::unexpected(built.error());
   all.state = state(speaks, t);
   for (const auto ids : many_ids)
     all.mark.push_back({ids, mark(speaks, t, ids)});

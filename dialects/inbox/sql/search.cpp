@@ -150,7 +150,7 @@ expected<statement> scan_statement(const inspection& queue,
   if (query.search->pass >= passes.size())
     return statement{};
   auto& pass = passes[query.search->pass];
-  return add_search_conditions(pass, queue, *query.search).map([&] {
+  return add_search_conditions(pass, queue, *query.search).transform([&] {
     return scan_pass(queue.speaks, pass, query);
   });
 }

@@ -18,7 +18,7 @@ session_locks::lock_one(std::span<const std::int64_t> of) {
     const auto tried = of.first(std::min(most, of.size()));
     const auto found = on_->execute(words_.lock_one(tried), {});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     if (found->rows->size() > 0)
       if (const auto taken = found->rows->at(0, 0).as_integer())
         return taken;
@@ -28,7 +28,8 @@ session_locks::lock_one(std::span<const std::int64_t> of) {
 }
 
 expected<void> session_locks::unlock(std::int64_t number) {
-  return on_->execute(words_.unlock(number), {}).map([](const execution&) {});
+  return on_->execute(words_.unlock(number), {})
+    .transform([](const execution&) {});
 }
 
 } // namespace inbox::sql

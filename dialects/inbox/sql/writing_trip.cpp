@@ -166,7 +166,7 @@ private:
   expected<void> write_in_open_transaction(std::vector<settlement>& jobs) {
     const auto what = jobs.front().what;
     const auto run_text = [this](std::string_view text) {
-      return database_.execute(text, {}).map([](const execution&) {});
+      return database_.execute(text, {}).transform([](const execution&) {});
     };
     if (!set_.of().transactional || what == event::ack)
       return apply(jobs, {}, {.is_last_try = true});
@@ -217,7 +217,7 @@ private:
   expected<void> write(const writing_jobs& batch) {
     const auto held = lock(batch.jobs);
     if (!held)
-      return tl::make_unexpected(held.error());
+      return std::unexpected(held.error());
     std::vector<settlement> ends;
     std::vector<const checkpoint*> steps;
     for (std::size_t at = 0; at < batch.jobs.size(); ++at) {
@@ -277,7 +277,7 @@ private:
                              .rejection = tried.rejection};
     const auto done = apply_writes(batch, std::move(pending));
     on_end_ = std::move(batch.on_end);
-    return done.map([&] {
+    return done.transform([&] {
       std::ranges::sort(batch.settled_jobs);
       std::erase_if(ends, [&batch](const settlement& end) {
         return std::ranges::binary_search(batch.settled_jobs, end.delivery);
@@ -337,7 +337,7 @@ write_singly(std::span<const settlement> rows,
   for (const auto& row : rows) {
     const auto is_held = write(row);
     if (!is_held)
-      return tl::make_unexpected(is_held.error());
+      return std::unexpected(is_held.error());
     held.push_back(*is_held);
   }
   return held;

@@ -40,7 +40,7 @@ expected<void> caller_transaction::begin(const table& target) {
   auto locked = run_empty_write();
   if (locked || locked.error().code() != errc::busy || !has_read_)
     return locked;
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::busy, "another connection is writing or has written, and "
                         "this one cannot wait because it has begun to read; "
                         "finish its open queries, and start its transactions "
@@ -78,7 +78,7 @@ expected<void> caller_transaction::commit() {
   // An I/O error can come after the commit has reached the disk.
   if (!released && is_outermost_
       && released.error().code() == errc::connection_lost)
-    return tl::make_unexpected(sql::maybe_stored(released.error()));
+    return std::unexpected(sql::maybe_stored(released.error()));
   return released;
 }
 
@@ -111,7 +111,7 @@ expected<void> caller_transaction::undo() {
 expected<void> caller_transaction::run(const char* text) {
   const int code = sqlite3_exec(handle_, text, nullptr, nullptr, nullptr);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(to_failure(code, handle_));
+    return std::unexpected(to_failure(code, handle_));
   return {};
 }
 

@@ -104,7 +104,7 @@ expected<void> read_selected(ready_statement& select, const bindings& values,
     }
     // The id is the first column (C-001).
     done = (row && keys ? keys->take(from.at(0), key_of(from, t)) : row)
-             .map([&](bool is_free) {
+             .transform([&](bool is_free) {
                if (is_free)
                  add(from, t, rows);
              });
@@ -149,7 +149,7 @@ expected<selected_rows> select_rows(prepared_queue& with, bindings values,
   // This also forgets which keys were refused to the last claim, since they may
   // be free by now.
   if (auto dropped = keys.drop_claim(); !dropped)
-    return tl::make_unexpected(dropped.error());
+    return std::unexpected(dropped.error());
   const auto [limit, select] = with.claim(order);
   values.limit = has_keys ? all_rows : limit;
   auto* taken = has_keys ? &keys : nullptr;
@@ -164,7 +164,7 @@ expected<selected_rows> select_rows(prepared_queue& with, bindings values,
                          rows);
   }
   if (!done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   // In the advisory form the rows have to stay in the order of their keys.
   if (!is_advisory)
     sort_by_due_time(rows, t);

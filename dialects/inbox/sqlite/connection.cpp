@@ -39,7 +39,7 @@ expected<shared_rows> read_rows(prepared& text) {
       for (int c = 0; c < columns; ++c)
         rows.add(text.at(c));
     })
-    .map([&] { return std::move(rows).finish(); });
+    .transform([&] { return std::move(rows).finish(); });
 }
 
 /// Whether this process keeps the lock keys of the queue's rows, and any
@@ -54,14 +54,14 @@ expected<std::unique_ptr<session_keys>>
 make_keys(open_file& in, prepared_queues& served, const shared_statements& of) {
   const auto in_book = [&in](key_book::sharing how) {
     return key_book::of(sqlite3_db_filename(in.raw(), "main"), how)
-      .map([](std::shared_ptr<key_book> book) {
+      .transform([](std::shared_ptr<key_book> book) {
         return std::make_unique<session_keys>(std::move(book));
       });
   };
   if (has_book(*of))
     return in_book(key_book::sharing::none);
   if (of->description().kind() == form::advisory)
-    return served.of(in, of).map([&in](prepared_queue* with) {
+    return served.of(in, of).transform([&in](prepared_queue* with) {
       return std::unique_ptr<session_keys>{
         std::make_unique<statement_keys>(in, *with)};
     });
@@ -107,19 +107,19 @@ expected<server_facts> connection::open() {
   const auto& rules = settings_.rules;
   if (rules.accepts)
     if (auto accepted = rules.check(sqlite3_libversion()); !accepted)
-      return tl::make_unexpected(accepted.error());
+      return std::unexpected(accepted.error());
   if (!rules.accepts && sqlite3_libversion_number() < oldest_version)
     return refuse(errc::server_too_old,
                   std::string{"SQLite 3.35.2 or later is needed, this is "}
                     + sqlite3_libversion());
   auto file = open_file::open(settings_.where, settings_.bounds, breaker_);
   if (!file)
-    return tl::make_unexpected(file.error());
+    return std::unexpected(file.error());
   file_ = std::move(*file);
   if (rules.set_up)
     for (const auto& text : *rules.set_up)
       if (auto done = execute(text, {}); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
   return note_loss(facts_of(*file_, settings_.wal));
 }
 
@@ -157,12 +157,12 @@ connection::keys_of(const shared_statements& statements) {
       settings_.where, settings_.bounds, settings_.log,
       settings_.rules.set_up.value_or(std::vector<std::string>{}));
     if (!writer)
-      made = tl::make_unexpected(writer.error());
+      made = std::unexpected(writer.error());
     else
       writer_ = std::move(*writer);
   }
   if (!made)
-    return tl::make_unexpected(
+    return std::unexpected(
       failure{made.error()}
         .in_subscription(statements->of().name)
         .on_table(statements->description().name().qualified()));
@@ -178,7 +178,7 @@ expected<void> connection::prepare(const shared_statements& statements) {
                   "a queue needs; change its owner or its mode");
   return note_loss(served_.of(*file_, statements)
                      .and_then([&](auto*) { return keys_of(statements); })
-                     .map([](auto*) {}));
+                     .transform([](auto*) {}));
 }
 
 /// No row is ever locked here, but an extension may be rejected.
@@ -192,7 +192,7 @@ trip_result connection::run(const trip& request, time_point now) {
     check.read_backs = {row};
     const auto found = run_by_form(check, now).read_backs.front();
     if (found.why)
-      return tl::make_unexpected(*found.why);
+      return std::unexpected(*found.why);
     return found.went == settled::how::held;
   };
   return sql::with_skipped_rows(request, std::move(result),
@@ -288,14 +288,14 @@ void connection::turn_keys(const trip& request, session_keys& keys,
 expected<execution> connection::execute(std::string_view text,
                                         std::span<const value> values) {
   if (auto ready = start_call(); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   if (auto at = executed_.find(text); at != executed_.end())
     return note_loss(execute_one(at->second, values));
   for (auto rest = text;;) {
     const bool is_first = rest.size() == text.size();
     auto made = prepared::make(*file_, rest, &rest);
     if (!made)
-      return tl::make_unexpected(failure{made.error()}.at(text));
+      return std::unexpected(failure{made.error()}.at(text));
     const bool is_last = is_blank(rest);
     if (!is_last && !values.empty())
       return refuse(
@@ -332,16 +332,16 @@ expected<execution> connection::execute_one(prepared& text,
   if (text.is_empty())
     return execution{std::make_shared<row_set>(), 0};
   if (auto bound = bind_arguments(text, values); !bound)
-    return tl::make_unexpected(bound.error());
+    return std::unexpected(bound.error());
   expected<write_turn> turn;
   if (!text.is_read_only() && !file_->in_transaction())
     turn = file_->enter_queue();
   if (!turn)
-    return tl::make_unexpected(turn.error());
+    return std::unexpected(turn.error());
   const auto before = sqlite3_total_changes(file_->raw());
   auto rows = read_rows(text);
   if (!rows)
-    return tl::make_unexpected(rows.error());
+    return std::unexpected(rows.error());
   const bool wrote = sqlite3_total_changes(file_->raw()) != before;
   return execution{
     std::move(*rows),
@@ -379,7 +379,7 @@ void connection::roll_back() noexcept {
 /// SQLite runs in this process and reads the clock of this host.
 expected<time_point> connection::clock() {
   if (auto ready = start_call(); !ready)
-    return tl::make_unexpected(ready.error());
+    return std::unexpected(ready.error());
   return host_now();
 }
 

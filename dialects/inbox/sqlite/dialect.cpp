@@ -249,7 +249,7 @@ expected<std::string> dialect::begin(const table& t) const {
 expected<shared_statements> dialect::build(const subscription& s) const {
   return sql::build(
     s, {.allowed = check_form(s.description).and_then([&] {
-          return begin(s.description).map([](const std::string&) {});
+          return begin(s.description).transform([](const std::string&) {});
         }),
         .put_claims = [this](statement_set& to) { put_claims(to, *this); },
         .how = spell(*this, s.description)});
@@ -259,7 +259,7 @@ expected<shared_statements> dialect::build(const subscription& s) const {
 expected<unique_row_statements>
 dialect::insert_unique(const table& t,
                        std::span<const std::uint16_t> columns) const {
-  return insert(t, columns, 1).map([&](statement s) {
+  return insert(t, columns, 1).transform([&](statement s) {
     return sql::insert_unique(*this, t, std::move(s), by_hand(),
                               spell(*this, t).history, is_free(t));
   });

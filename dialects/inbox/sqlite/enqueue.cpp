@@ -31,7 +31,7 @@ public:
     if (what != prepared_) {
       auto made = prepared::make(db_, what->text);
       if (!made)
-        return tl::make_unexpected(std::move(made.error()));
+        return std::unexpected(std::move(made.error()));
       statement_ = std::move(*made);
       prepared_ = what;
     }
@@ -42,7 +42,7 @@ public:
     };
     return statement_->bind(values)
       .and_then([&] { return statement_->each_row(copy_row); })
-      .map([&] { return std::move(answer); });
+      .transform([&] { return std::move(answer); });
   }
 
 private:
@@ -70,9 +70,9 @@ auto write_atomically(sqlite3* handle, const table& target, Work work)
   caller_transaction transaction{handle};
   auto done = transaction.begin(target).and_then(work);
   if (!done)
-    return tl::make_unexpected(transaction.roll_back(done.error()));
+    return std::unexpected(transaction.roll_back(done.error()));
   if (const auto committed = transaction.commit(); !committed)
-    return tl::make_unexpected(transaction.roll_back(committed.error()));
+    return std::unexpected(transaction.roll_back(committed.error()));
   return done;
 }
 
@@ -82,7 +82,7 @@ namespace detail {
 
 expected<row_id> enqueue(SQLite::Database& in, const table& to,
                          const new_rows& row) {
-  return enqueue_many(in, to, row).map([](std::vector<row_id> ids) {
+  return enqueue_many(in, to, row).transform([](std::vector<row_id> ids) {
     return std::move(ids.front());
   });
 }
@@ -98,7 +98,7 @@ expected<std::vector<row_id>> enqueue_many(sqlite3* handle, const table& target,
     return std::vector<row_id>{};
   return write_atomically(handle, target,
                           [&] { return write(handle, target, rows); })
-    .map_error(
+    .transform_error(
       [&target](failure why) { return of_insert(std::move(why), target); });
 }
 
@@ -107,7 +107,7 @@ expected<std::vector<row_id>> enqueue_many(sqlite3* handle, const table& target,
 expected<row_id> enqueue(SQLite::Database& in, const subscription& queue,
                          const new_row& row, time_point now) {
   return detail::enqueue(in, queue.description, rows_of(queue, {&row, 1}, now))
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<std::vector<row_id>> enqueue_many(SQLite::Database& in,
@@ -123,7 +123,7 @@ expected<std::vector<row_id>> enqueue_many(sqlite3* handle,
                                            time_point now) {
   return detail::enqueue_many(handle, queue.description,
                               rows_of(queue, rows, now))
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<signal_result> send_signal(SQLite::Database& transaction,

@@ -23,7 +23,7 @@ value_view as_described(const table& t, std::string_view name,
 expected<shared_rows> run(ready_statement& s, const bindings& values,
                           const table& t) {
   if (auto bound = s.bind(values); !bound)
-    return tl::make_unexpected(bound.error());
+    return std::unexpected(bound.error());
   const auto names = s.text.columns();
   row_set::builder rows{names};
   return s.text
@@ -31,11 +31,11 @@ expected<shared_rows> run(ready_statement& s, const bindings& values,
       for (std::size_t c = 0; c < names.size(); ++c)
         rows.add(as_described(t, names[c], s.text, static_cast<int>(c)));
     })
-    .map([&] { return std::move(rows).finish(); });
+    .transform([&] { return std::move(rows).finish(); });
 }
 
-tl::unexpected<failure> at(event what, const failure& why) {
-  return tl::make_unexpected(failure{why}.at(to_string(what)));
+std::unexpected<failure> at(event what, const failure& why) {
+  return std::unexpected(failure{why}.at(to_string(what)));
 }
 
 } // namespace
@@ -64,7 +64,7 @@ expected<claimed_rows> fetch_rows(open_file& in, prepared_queue& with,
         values.ids = {&id, 1};
         auto rows = run(fetch, values, with.description());
         if (!rows)
-          return tl::make_unexpected(rows.error());
+          return std::unexpected(rows.error());
         read.push_back(std::move(*rows));
       }
       return read;

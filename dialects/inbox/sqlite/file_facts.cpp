@@ -9,10 +9,10 @@ namespace {
 expected<std::string> text_of(open_file& in, std::string_view query) {
   auto asked = prepared::make(in, query);
   if (!asked)
-    return tl::make_unexpected(asked.error());
+    return std::unexpected(asked.error());
   auto row = asked->step();
   if (!row)
-    return tl::make_unexpected(row.error());
+    return std::unexpected(row.error());
   return *row ? asked->at(0).to_display() : std::string{};
 }
 
@@ -22,7 +22,7 @@ expected<server_facts> facts_of(open_file& in, bool wal) {
   auto mode = text_of(in, wal ? "PRAGMA journal_mode = WAL"
                               : "PRAGMA journal_mode");
   if (!mode)
-    return tl::make_unexpected(mode.error());
+    return std::unexpected(mode.error());
   if (wal && *mode != "wal" && *mode != "memory")
     return refuse(
       errc::invalid_setting,

@@ -40,7 +40,7 @@ expected<std::string> path_of(inbox::connection& on) {
       return on.execute(
         "SELECT file FROM pragma_database_list WHERE name = 'main'", {});
     })
-    .map([](const execution& e) {
+    .transform([](const execution& e) {
       return std::string{e.rows->at(0, 0).as_text().value_or("")};
     });
 }
@@ -56,7 +56,7 @@ expected<void> file_locks::open() {
   const auto path = path_of(*on_);
   on_.reset();
   if (!path)
-    return tl::make_unexpected(path.error());
+    return std::unexpected(path.error());
   if (path->empty())
     return refuse(errc::unsupported_form,
                   "an in-memory database has no folder for lock files");

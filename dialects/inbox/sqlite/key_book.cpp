@@ -22,7 +22,7 @@ std::string pid_in(int file) {
   return pid.substr(0, pid.find('\n'));
 }
 
-tl::unexpected<failure> no_lock_file(const std::string& path, int error) {
+std::unexpected<failure> no_lock_file(const std::string& path, int error) {
   return refuse(errc::connect, "the lock file \"" + path
                                  + "\", which keeps other processes from "
                                    "serving the same keys, cannot be locked: "
@@ -87,7 +87,7 @@ struct shelf {
     if (const auto file = find_file(path.c_str()))
       if (auto held = locks[*file].lock())
         return held;
-    return lock_file::take(path).map([&](lock_file taken) {
+    return lock_file::take(path).transform([&](lock_file taken) {
       auto held = std::make_shared<lock_file>(std::move(taken));
       if (const auto file = find_file(path.c_str()))
         locks[*file] = held;
@@ -121,7 +121,7 @@ expected<std::shared_ptr<key_book>> key_book::of(const char* path,
     if (!lock) {
       if (!book)
         places.erase(*file);
-      return tl::make_unexpected(lock.error());
+      return std::unexpected(lock.error());
     }
     place.lock = std::move(*lock);
   }

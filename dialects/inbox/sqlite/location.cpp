@@ -33,8 +33,8 @@ location to_location(std::string_view name) {
   return {std::string{name}, is_uri, in_memory};
 }
 
-tl::unexpected<failure> refuse_file(const location& where,
-                                    const std::string& why) {
+std::unexpected<failure> refuse_file(const location& where,
+                                     const std::string& why) {
   return refuse(errc::connect,
                 "the database file \"" + where.name + "\" " + why);
 }

@@ -20,7 +20,7 @@ expected<index_plan> online_changes::plan(const index_request& request) const {
   const auto state = read_index_state(request.link, index, list,
                                       std::to_string(number));
   if (!state)
-    return tl::make_unexpected(state.error());
+    return std::unexpected(state.error());
   if (state->is == index_state::kind::valid)
     return index_plan{};
   return index_plan{

@@ -91,16 +91,16 @@ expected<std::unique_ptr<open_file>>
 open_file::open(const location& where, const session_settings& bounds,
                 breaker& stop) {
   if (auto fine = check_file(where); !fine)
-    return tl::make_unexpected(fine.error());
+    return std::unexpected(fine.error());
   auto db = open_database(where);
   if (!db)
-    return tl::make_unexpected(db.error());
+    return std::unexpected(db.error());
   std::unique_ptr<open_file> file{new open_file{std::move(*db), bounds, stop}};
   file->bounds_.busy_timeout = std::min(bounds.busy_timeout,
                                         bounds.connect_timeout);
   file->start_call();
   if (auto read = file->run("SELECT count(*) FROM sqlite_schema"); !read)
-    return tl::make_unexpected(on_opening(read.error(), where));
+    return std::unexpected(on_opening(read.error(), where));
   file->bounds_.busy_timeout = bounds.busy_timeout;
   file->stores_ = encoding_of(file->raw());
   return file;
@@ -153,7 +153,7 @@ expected<write_turn> open_file::enter_queue() {
   if (writers_->enter(until, *stop_))
     return write_turn{writers_.get()};
   if (stop_->is_broken())
-    return tl::make_unexpected(fault(SQLITE_INTERRUPT));
+    return std::unexpected(fault(SQLITE_INTERRUPT));
   return refuse(errc::busy, "another transaction of this process has been "
                             "writing to the database for longer than "
                               + in_words(bounds_.busy_timeout));
@@ -164,7 +164,7 @@ expected<void> open_file::begin(transaction_mode how) {
     return run("BEGIN");
   auto turn = enter_queue();
   if (!turn)
-    return tl::make_unexpected(turn.error());
+    return std::unexpected(turn.error());
   // IMMEDIATE takes the lock at once. A deferred transaction that reads first
   // and writes later is refused without any wait when somebody else wrote in
   // between.
@@ -186,7 +186,7 @@ expected<void> open_file::commit() {
     if (is_unknown)
       why = failure{errc::outcome_unknown, why.message()}.with_native(
         why.native());
-    return tl::make_unexpected(std::move(why));
+    return std::unexpected(std::move(why));
   }
   turn_ = {};
   return done;
@@ -204,7 +204,7 @@ void open_file::roll_back() noexcept {
 expected<void> open_file::run(const char* text) {
   const int code = sqlite3_exec(raw(), text, nullptr, nullptr, nullptr);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(fault(code));
+    return std::unexpected(fault(code));
   return {};
 }
 

@@ -60,7 +60,7 @@ public:
                  + schema_prefix(dialect{}, table)
                  + "sqlite_master WHERE tbl_name = ? COLLATE NOCASE",
                {&name, 1})
-      .map([](const execution& found) {
+      .transform([](const execution& found) {
         return std::string{found.rows->at(0, 0).as_octets().value_or("")};
       });
   }
@@ -87,7 +87,7 @@ inbox::pool make_pool(const std::string& path_or_url, pool_settings settings,
                       const std::optional<dialect_words>& speaks) {
   auto where = checked_location(path_or_url, settings.size);
   if (!where)
-    return {tl::make_unexpected(where.error()), settings.size};
+    return {std::unexpected(where.error()), settings.size};
   return {std::make_shared<const file_database>(
             connection_settings{std::move(*where), settings.sessions,
                                 settings.wal, std::move(settings.log)},

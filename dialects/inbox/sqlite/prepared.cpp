@@ -13,7 +13,7 @@ expected<prepared> prepared::make(open_file& in, std::string_view text,
                                       static_cast<int>(text.size()),
                                       SQLITE_PREPARE_PERSISTENT, &made, &tail);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(in.fault(code));
+    return std::unexpected(in.fault(code));
   if (rest != nullptr)
     *rest = text.substr(static_cast<std::size_t>(tail - text.data()));
   return prepared{in.raw(), &in, made};
@@ -24,7 +24,7 @@ expected<prepared> prepared::make(sqlite3* handle, std::string_view text) {
   const int code = sqlite3_prepare_v2(
     handle, text.data(), static_cast<int>(text.size()), &made, nullptr);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(to_failure(code, handle));
+    return std::unexpected(to_failure(code, handle));
   return prepared{handle, nullptr, made};
 }
 
@@ -54,14 +54,14 @@ std::vector<std::string> prepared::columns() const {
 expected<void> prepared::bind(int n, const value_view& v) {
   const int code = bind_value(statement_.get(), n, v);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(failure_of(code));
+    return std::unexpected(failure_of(code));
   return {};
 }
 
 expected<void> prepared::bind(std::span<const value> values) {
   const int code = bind_values(statement_.get(), values);
   if (code != SQLITE_OK)
-    return tl::make_unexpected(failure_of(code));
+    return std::unexpected(failure_of(code));
   return {};
 }
 
@@ -73,7 +73,7 @@ expected<bool> prepared::step() {
     return false;
   auto why = failure_of(code);
   reset();
-  return tl::make_unexpected(std::move(why));
+  return std::unexpected(std::move(why));
 }
 
 value_view prepared::at(int column) const noexcept {
@@ -93,7 +93,7 @@ void prepared::reset() noexcept {
 }
 
 expected<std::uint64_t> prepared::run() {
-  return each_row([] {}).map(
+  return each_row([] {}).transform(
     [this] { return static_cast<std::uint64_t>(sqlite3_changes(handle_)); });
 }
 

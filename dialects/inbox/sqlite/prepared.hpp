@@ -58,7 +58,7 @@ public:
     for (; more && *more; more = step())
       on_row();
     if (!more)
-      return tl::make_unexpected(more.error());
+      return std::unexpected(more.error());
     reset();
     return {};
   }

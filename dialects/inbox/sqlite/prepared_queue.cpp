@@ -32,10 +32,9 @@ expected<prepared_queue> prepared_queue::make(open_file& in,
                                               log_sink log) {
   prepared_queue made{from, std::move(log)};
   if (auto done = made.prepare(in); !done)
-    return tl::make_unexpected(
-      std::move(done.error())
-        .in_subscription(from->of().name)
-        .on_table(from->description().name().qualified()));
+    return std::unexpected(std::move(done.error())
+                             .in_subscription(from->of().name)
+                             .on_table(from->description().name().qualified()));
   return made;
 }
 
@@ -71,7 +70,7 @@ expected<void> prepared_queue::add(open_file& in, event e, const statement& s,
                                    std::vector<ready_statement>& to) {
   auto text = prepared::make(in, text_for(s, rows));
   if (!text)
-    return tl::make_unexpected(std::move(text.error()).at(to_string(e)));
+    return std::unexpected(std::move(text.error()).at(to_string(e)));
   to.emplace_back(std::move(*text), s);
   return {};
 }
@@ -100,9 +99,10 @@ expected<prepared_queue*> prepared_queues::of(open_file& in,
                                               const shared_statements& set) {
   if (auto at = made_.find(set); at != made_.end())
     return &at->second;
-  return prepared_queue::make(in, set, log_).map([&](prepared_queue made) {
-    return &made_.emplace(set, std::move(made)).first->second;
-  });
+  return prepared_queue::make(in, set, log_)
+    .transform([&](prepared_queue made) {
+      return &made_.emplace(set, std::move(made)).first->second;
+    });
 }
 
 } // namespace inbox::sqlite

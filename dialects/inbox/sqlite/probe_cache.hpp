@@ -33,7 +33,7 @@ public:
     if (last.seen == seen && now < last.expiry
         && std::ranges::equal(last.values, values, are_alike))
       return last.result;
-    return run().map([&](const execution& result) {
+    return run().transform([&](const execution& result) {
       last = {.values = {values.begin(), values.end()},
               .seen = seen,
               .expiry = now + lifetime,

@@ -10,14 +10,14 @@ namespace inbox::sqlite {
 template <class Steps>
 auto row_events::all_or_none(Steps steps) -> decltype(steps()) {
   if (auto begun = in_.run("SAVEPOINT one_row"); !begun)
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
   auto done = steps();
   if (!done && in_.in_transaction())
     if (auto undone = in_.run("ROLLBACK TO one_row"); !undone)
-      return tl::make_unexpected(undone.error());
+      return std::unexpected(undone.error());
   if (in_.in_transaction())
     if (auto ended = in_.run("RELEASE one_row"); !ended)
-      return tl::make_unexpected(ended.error());
+      return std::unexpected(ended.error());
   return done;
 }
 
@@ -33,7 +33,7 @@ expected<std::uint64_t> row_events::run(event e, const bindings& row) {
 expected<bool> row_events::settle(event e, const bindings& row) {
   if (!with_.set().checks_hold(e))
     return settle_guarded(e, row);
-  return run(e, row).map([](auto changed) { return changed > 0; });
+  return run(e, row).transform([](auto changed) { return changed > 0; });
 }
 
 expected<bool> row_events::settle_guarded(event e, const bindings& row) {
@@ -45,7 +45,7 @@ expected<bool> row_events::settle_guarded(event e, const bindings& row) {
     return run_each(e, row).and_then(
       [&](auto) { return run_each(event::clear_lease, row); });
   });
-  return done.map([](auto) { return true; });
+  return done.transform([](auto) { return true; });
 }
 
 expected<bool> row_events::is_held(const bindings& row) {
@@ -73,7 +73,7 @@ row_events::run_at_once(event e, bindings row, std::size_t rows,
       [&] { return many->text.run(); });
     has_odd_row_ = changed ? *changed != taken : is_of_one_row(changed.error());
     if (!changed)
-      return tl::make_unexpected(changed.error());
+      return std::unexpected(changed.error());
     if (has_odd_row_)
       return refuse(errc::conflict, "a row is not like the others");
     at += taken;

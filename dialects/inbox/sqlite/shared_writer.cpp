@@ -29,10 +29,10 @@ shared_writer::open(const location& where, const session_settings& bounds,
       file->start_call();
       for (const auto& text : set_up)
         if (auto done = file->run(text.c_str()); !done)
-          return tl::make_unexpected(done.error());
+          return std::unexpected(done.error());
       return file;
     })
-    .map([&](std::unique_ptr<open_file> file) {
+    .transform([&](std::unique_ptr<open_file> file) {
       made->file_ = std::move(file);
       return made;
     });

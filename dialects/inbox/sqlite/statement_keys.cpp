@@ -107,7 +107,7 @@ expected<void> statement_keys::unlock(const std::string& key) {
   if (given && *given)
     return {};
   if (!given && (!in_.in_transaction() || !is_of_one_row(given.error())))
-    return tl::make_unexpected(given.error());
+    return std::unexpected(given.error());
   const auto why = given ? std::string{"it returned false"}
                          : given.error().message();
   unconfirmed_ = sql::of_event(
@@ -126,7 +126,7 @@ expected<bool> statement_keys::ask(event what, const std::string& key) {
     return inbox::detail::call_event(
              std::make_unique<database_client>(in_), *query,
              event_request{.group = set.of().group(), .now = now_, .key = key})
-      .map_error(
+      .transform_error(
         [&](const failure& why) { return sql::of_event(why, set, what); });
   auto& asked = with_.at(what).front();
   const auto got = asked
@@ -138,7 +138,7 @@ expected<bool> statement_keys::ask(event what, const std::string& key) {
   const bool said = got && *got && sql::says_yes(asked.text.at(0));
   asked.text.reset();
   if (!got)
-    return tl::make_unexpected(sql::of_event(got.error(), with_.set(), what));
+    return std::unexpected(sql::of_event(got.error(), with_.set(), what));
   return said;
 }
 

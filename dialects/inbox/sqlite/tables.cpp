@@ -60,7 +60,7 @@ expected<std::string> references(const check_context& p, const table_name& of) {
          " WHERE m.type = 'table' AND f.\"table\" = ?1 COLLATE NOCASE"
          " AND f.on_delete NOT IN ('CASCADE', 'SET NULL')");
   return p.on.execute(w.finish().text, arguments_of(of))
-    .map([](const execution& told) {
+    .transform([](const execution& told) {
       return std::string{told.rows->at(0, 0).as_text().value_or("")};
     });
 }
@@ -119,7 +119,7 @@ void look_at_rows(const check_context& p, stored_column& c) {
 expected<table_facts> look_at(const check_context& p, const table_name& which) {
   const auto told = p.on.execute(columns_query, arguments_of(which));
   if (!told)
-    return tl::make_unexpected(told.error());
+    return std::unexpected(told.error());
   table_facts facts{columns_from(*told->rows, {})};
   for (auto& c : facts.columns) {
     set_affinity(c);
@@ -137,7 +137,7 @@ expected<table_facts> look_at(const check_context& p, const table_name& which) {
       c.is_filled = false;
   const auto referring = references(p, which);
   if (!referring)
-    return tl::make_unexpected(referring.error());
+    return std::unexpected(referring.error());
   if (use.deletes)
     facts.found = check_references(which, *referring);
   std::ranges::move(check_first_attempt(p, facts.columns),

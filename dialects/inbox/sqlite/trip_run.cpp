@@ -74,7 +74,7 @@ expected<void> trip_run::commit(const sql::row_batch& batch) {
       && set().claims_by(event::acquire)) {
     auto due = timed([this] { return probe(); });
     if (!due)
-      return tl::make_unexpected(due.error());
+      return std::unexpected(due.error());
     if (!*due) {
       result_.claim = sql::claim_result(set(), *request_.claim, 0,
                                         std::make_shared<row_set>(), now_);
@@ -105,7 +105,7 @@ void trip_run::report(const sql::row_batch& batch, settled::how went,
                    why};
     }
   if (batch.claims)
-    result_.claim = tl::make_unexpected(why);
+    result_.claim = std::unexpected(why);
   if (why.is_session_lost() && !result_.session_lost)
     result_.session_lost = why;
 }
@@ -161,7 +161,7 @@ expected<void> trip_run::note(settled& into, failure why) {
                   .in_subscription(set().of().name)
                   .on_table(with_.description().name().qualified());
   if (!in_.in_transaction() || !is_of_one_row(placed))
-    return tl::make_unexpected(std::move(placed));
+    return std::unexpected(std::move(placed));
   into = {into.delivery, sql::ended_by(placed), placed};
   return {};
 }
@@ -176,7 +176,7 @@ expected<void> trip_run::write(const sql::statement_batch& alike) {
     are_ours ? alike.rows.size() : 0,
     [&](std::size_t i) { return alike.rows[i].id; });
   if (!written)
-    return tl::make_unexpected(written.error());
+    return std::unexpected(written.error());
   expected<void> done;
   for (std::size_t i = 0; done && i < alike.rows.size(); ++i)
     done = (i < *written ? expected<void>{} : write(alike.rows[i]))
@@ -212,7 +212,7 @@ expected<void> trip_run::claim(const claim_order& order) {
     return fetch_rows(in_, with_, bound(), rows);
   });
   if (!whole)
-    return tl::make_unexpected(whole.error());
+    return std::unexpected(whole.error());
   result_.claim = std::move(*whole);
   return {};
 }
@@ -223,15 +223,15 @@ expected<void> trip_run::acquire(const claim_order& order) {
   auto found = timed([&] { return select_rows(with_, values, order, keys_); });
   if (!found) {
     if (!in_.in_transaction() || !is_of_one_row(found.error()))
-      return tl::make_unexpected(found.error());
-    result_.claim = tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
+    result_.claim = std::unexpected(found.error());
     return keys_.drop_claim();
   }
   const auto asked = found->asked;
   if (const auto due = place_of(with_.description(), column_role::retry_after);
       due && found->rows.size() == asked)
     with_.reach(found->rows.at(asked - 1, *due).as_time());
-  return acquire(std::move(*found)).map([&](shared_rows rows) {
+  return acquire(std::move(*found)).transform([&](shared_rows rows) {
     if (result_.claim)
       return; // every row was refused
     result_.claim = sql::claim_result(set(), order, asked, std::move(rows),
@@ -247,7 +247,7 @@ expected<shared_rows> trip_run::acquire(selected_rows found) {
   const auto at_once = events_.run_at_once(event::acquire, row, taken.size(),
                                            id_of);
   if (!at_once)
-    return tl::make_unexpected(at_once.error());
+    return std::unexpected(at_once.error());
   std::optional<failure> refused;
   for (auto i = *at_once; i < taken.size(); ++i) {
     const auto id = id_of(i);
@@ -255,17 +255,17 @@ expected<shared_rows> trip_run::acquire(selected_rows found) {
     auto acquired = acquire_one(row);
     if (!acquired
         && (!in_.in_transaction() || !is_of_one_row(acquired.error())))
-      return tl::make_unexpected(acquired.error());
+      return std::unexpected(acquired.error());
     if (!acquired)
       refused = failure{acquired.error()}.at("acquire");
     taken[i] = acquired && *acquired > 0;
     if (!taken[i])
       if (auto passed = keys_.pass_over(id); !passed)
-        return tl::make_unexpected(passed.error());
+        return std::unexpected(passed.error());
   }
   auto rows = rows_taken(std::move(found.rows), taken);
   if (rows->size() == 0 && refused)
-    result_.claim = tl::make_unexpected(*refused);
+    result_.claim = std::unexpected(*refused);
   return rows;
 }
 

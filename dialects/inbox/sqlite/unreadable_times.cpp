@@ -28,7 +28,7 @@ expected<void> unreadable_times::prepare(open_file& in) {
   meaning_ = std::make_unique<statement>(find_stranded(dialect{}, t));
   auto text = prepared::make(in, meaning_->text);
   if (!text)
-    return tl::make_unexpected(text.error());
+    return std::unexpected(text.error());
   find_ = std::make_unique<ready_statement>(std::move(*text), *meaning_);
   return {};
 }

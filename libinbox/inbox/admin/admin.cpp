@@ -17,13 +17,13 @@ admin::admin(pool database, connection& borrowed, admin_settings settings)
 
 expected<void> admin::connect() {
   if (!pool_.to)
-    return tl::make_unexpected(pool_.to.error());
+    return std::unexpected(pool_.to.error());
   // Reading the clock detects a connection that the server closed while idle.
   if (borrowed_ || (owned_ && !owned_->has_ended() && owned_->clock()))
     return {};
   owned_.reset();
   auto fresh = (*pool_.to)->connect();
-  return fresh->open().map(
+  return fresh->open().transform(
     [&](const server_facts&) { owned_ = std::move(fresh); });
 }
 
@@ -44,9 +44,8 @@ namespace detail {
 
 expected<shared_rows> admin_call::read(const statement& what,
                                        const value& id) const {
-  return execute(link, what, queue, {&id, 1}).map([](const execution& result) {
-    return result.rows;
-  });
+  return execute(link, what, queue, {&id, 1})
+    .transform([](const execution& result) { return result.rows; });
 }
 
 expected<shared_rows> admin_call::read(const admin_query& what,

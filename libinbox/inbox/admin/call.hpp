@@ -75,11 +75,11 @@ admin::run(const subscription& queue, Work work) {
       done.emplace(work(call));
     } catch (...) { // from a callback of the user
       call.link.roll_back();
-      done.emplace(tl::unexpect, callback_failure());
+      done.emplace(std::unexpect, callback_failure());
     }
     owned_ = std::move(owned);
     borrowed_ = borrowed;
-    return std::move(*done).map_error(naming(queue));
+    return std::move(*done).transform_error(naming(queue));
   });
 }
 

@@ -55,7 +55,7 @@ expected<cancel_state> row_cancel::end_unclaimed() {
   // The database's clock, since that of a laptop could end anybody's lease.
   const auto now = on_.clock();
   if (!now)
-    return tl::make_unexpected(now.error());
+    return std::unexpected(now.error());
   auto is = end_if_free(*now);
   // On SQLite the process that serves a file may keep its lock keys to itself.
   if (!is && is.error().code() == errc::busy)
@@ -72,7 +72,7 @@ expected<cancel_state> row_cancel::look() {
   // The clock again: the claim may have waited for longer than a line lasts.
   return on_.clock()
     .and_then([this](time_point then) { return tell(then); })
-    .map([] { return cancel_state::in_work; });
+    .transform([] { return cancel_state::in_work; });
 }
 
 expected<void> row_cancel::stop_step() {
@@ -85,14 +85,14 @@ expected<cancel_state> row_cancel::end_if_free(time_point now) {
   if (!statements_) {
     auto built = speaks_.build(of_);
     if (!built)
-      return tl::make_unexpected(built.error());
+      return std::unexpected(built.error());
     statements_ = std::move(*built);
   }
   auto request = trip_of(statements_);
   request.claim = claim_order{1, 1};
   const auto came = on_.run(request, now);
   if (!*came.claim)
-    return tl::make_unexpected(came.claim->error());
+    return std::unexpected(came.claim->error());
   if ((*came.claim)->rows->size() > 0)
     return end(**came.claim, now);
   return find();
@@ -102,7 +102,7 @@ expected<cancel_state> row_cancel::end(const claimed_rows& taken,
                                        time_point now) {
   const auto row = delivery::from_row(statements_, taken, 0, 1);
   if (!row)
-    return tl::make_unexpected(row.error());
+    return std::unexpected(row.error());
   // A dialect of the service's own may claim by rules that know of no id.
   const bool is_it = id_text(row->id()) == id_text(id_);
   auto request = trip_of(statements_);
@@ -117,7 +117,7 @@ expected<cancel_state> row_cancel::end(const claimed_rows& taken,
     (void)on_.run(request, now);
   }
   if (went.why)
-    return tl::make_unexpected(*went.why);
+    return std::unexpected(*went.why);
   if (!is_it)
     return refuse(errc::declaration,
                   "the database's dialect cannot claim a job by its id");
@@ -126,7 +126,7 @@ expected<cancel_state> row_cancel::end(const claimed_rows& taken,
 
 /// A row that is there and not finished, and could not be taken, is in work.
 expected<cancel_state> row_cancel::find() const {
-  return store::is_unfinished({on_, speaks_, of_}, id_).map([](bool is) {
+  return store::is_unfinished({on_, speaks_, of_}, id_).transform([](bool is) {
     return is ? cancel_state::in_work : cancel_state::not_found;
   });
 }
@@ -145,7 +145,7 @@ expected<void> row_cancel::tell(time_point now) {
     })
     .and_then([&] { return scope_->remove(on_, line_); })
     .and_then([&](bool) { return scope_->add(on_, line_); })
-    .map([&](bool) { is_told_ = true; });
+    .transform([&](bool) { is_told_ = true; });
 }
 
 } // namespace inbox

@@ -42,7 +42,7 @@ expected<std::vector<value>> typed_ids(std::span<const value> given,
                                        const subscription& of) {
   std::vector<value> ids;
   if (!there)
-    return tl::make_unexpected(there.error());
+    return std::unexpected(there.error());
   const auto* found = find_named(std::span{there->columns},
                                  of.description.id().name);
   const auto id = found ? *found : stored_column{};

@@ -21,7 +21,7 @@ job_counter::job_counter(subscription queue, look_statements statements)
 
 expected<job_counter> job_counter::make(const database& target,
                                         subscription queue) {
-  return target.speaks().look(queue).map([&](look_statements statements) {
+  return target.speaks().look(queue).transform([&](look_statements statements) {
     job_counter counter{std::move(queue), std::move(statements)};
     counter.sql_ = &target.speaks();
     if (is_standard_table(counter.queue_.description))
@@ -62,7 +62,7 @@ expected<queue_stats> job_counter::count(connection& link,
                   "this count does not apply to the table of queue \""
                     + queue_.name + "\"; use one of job_counter::scopes()");
   if (finished_ && scope != count_scope::unfinished)
-    return finished_->refresh(link).map([scope](auto jobs) {
+    return finished_->refresh(link).transform([scope](auto jobs) {
       queue_stats stats;
       if (scope == count_scope::dead)
         jobs_in_state(stats, job_state::dead) = jobs.dead;
@@ -71,11 +71,12 @@ expected<queue_stats> job_counter::count(connection& link,
       stats.discarded = scope == count_scope::dead ? 0 : jobs.discarded;
       return stats;
     });
-  return execute(link, *query(scope), queue_).map([&](const execution& result) {
-    auto stats = read(scope, *result.rows);
-    store::count_idle_actors({link, *sql_, queue_}, stats);
-    return stats;
-  });
+  return execute(link, *query(scope), queue_)
+    .transform([&](const execution& result) {
+      auto stats = read(scope, *result.rows);
+      store::count_idle_actors({link, *sql_, queue_}, stats);
+      return stats;
+    });
 }
 
 queue_stats job_counter::read(count_scope scope, const row_set& result) {

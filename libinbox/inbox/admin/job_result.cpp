@@ -81,9 +81,9 @@ job_result detail::result_in_row(const row& job, const table& jobs,
   return found;
 }
 
-tl::unexpected<failure> detail::missing_job(const subscription& queue,
-                                            const value& id) {
-  return tl::make_unexpected(naming(queue)(
+std::unexpected<failure> detail::missing_job(const subscription& queue,
+                                             const value& id) {
+  return std::unexpected(naming(queue)(
     {errc::no_such_job,
      "there is no job with the id " + to_printable(id_text(id), 100)
        + "; it may have been moved, or pruned after it finished"
@@ -100,7 +100,7 @@ std::string_view to_string(result_state state) noexcept {
 
 expected<job_result> admin::result(const subscription& queue, const value& id) {
   if (!queue.description.has(column_role::result))
-    return tl::make_unexpected(naming(queue)(
+    return std::unexpected(naming(queue)(
       {errc::missing_role, "the table stores no results; describe a column "
                            "with the role result"}));
   // The queue again, for a job that is redriven between the first two reads.
@@ -108,7 +108,7 @@ expected<job_result> admin::result(const subscription& queue, const value& id) {
        {job_location::queue, job_location::dead_letters, job_location::queue}) {
     const auto found = show(queue, id, where);
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     if (*found)
       return detail::result_in_row(**found, queue.description,
                                    where == job_location::dead_letters);

@@ -17,7 +17,7 @@ expected<std::vector<std::string>> waiting_record_names(connection& database,
               .and_then([&](const statement& query) {
                 return database.execute(query.text, {});
               });
-  return found.map([](const execution& done) {
+  return found.transform([](const execution& done) {
     std::vector<std::string> names;
     names.reserve(done.rows->size());
     for (std::size_t at = 0; at < done.rows->size(); ++at)

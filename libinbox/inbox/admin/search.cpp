@@ -30,11 +30,11 @@ public:
     while (page_.jobs.size() < options_.limit && !page_.timed_out) {
       const auto rows = reader_.scan(cursor_, scan_size_);
       if (!rows)
-        return tl::make_unexpected(rows.error());
+        return std::unexpected(rows.error());
       if (!*rows)
         return std::move(page_);
       if (const auto added = add(take_matches(**rows)); !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
       // The time limit applies within a pass, so a small queue is always
       // searched to its end.
       page_.timed_out = !cursor_.keys.empty()
@@ -71,7 +71,7 @@ private:
   }
 
   expected<void> add(const std::vector<job_reference>& matches) {
-    return reader_.previews(matches).map([this](auto previews) {
+    return reader_.previews(matches).transform([this](auto previews) {
       for (auto& job : previews)
         if (job && (!options_.state || job->summary.state == options_.state))
           page_.jobs.push_back(std::move(*job));
@@ -118,7 +118,7 @@ expected<void> detail::check_period_ends(const search_options& search,
 expected<detail::separated_matches>
 detail::separate_actors(admin& api, const subscription& queue,
                         std::vector<value> ids) {
-  return api.find_actors(queue, ids).map([&](std::vector<value> actors) {
+  return api.find_actors(queue, ids).transform([&](std::vector<value> actors) {
     std::set<std::string> texts;
     for (const auto& id : actors)
       texts.insert(id_text(id));
@@ -135,7 +135,7 @@ expected<search_page> admin::search(const subscription& queue,
     return refuse(errc::invalid_setting, "limit must be from 1 to 1000");
   auto cursor = detail::search_cursor::parse(options.cursor);
   if (!cursor)
-    return tl::make_unexpected(cursor.error());
+    return std::unexpected(cursor.error());
   return run(queue, [&](const detail::admin_call& call) {
     return detail::search_reader::open(call, options)
       .and_then([&](detail::search_reader reader) {
@@ -157,7 +157,7 @@ admin::payload_previews(const subscription& queue,
       .and_then([&](const detail::search_reader& reader) {
         return reader.previews(references);
       })
-      .map([](const auto& previews) {
+      .transform([](const auto& previews) {
         std::vector<value> payloads;
         for (const auto& job : previews)
           payloads.push_back(job ? job->payload : value{});

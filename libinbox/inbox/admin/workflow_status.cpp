@@ -79,7 +79,7 @@ expected<void> add_statuses(const store::executor& tables,
       runs.emplace_back(job.run_id);
   const auto open = runs.empty() ? std::vector<row>{}
                                  : store::read_open_waits(tables, runs);
-  return open.map([&, now = host_now()](const std::vector<row>& stored) {
+  return open.transform([&, now = host_now()](const std::vector<row>& stored) {
     std::map<std::string, job_wait> waits;
     for (const auto& wait : stored)
       waits[store::text_at(wait, 0)] = wait_in_row(wait);
@@ -101,10 +101,11 @@ expected<void> mark_actors(const store::executor& tables,
   for (const auto& job : jobs)
     if (!job.at(1).is_null())
       with_run.push_back(value::copy_of(job.at(0)));
-  return store::find_actors(tables, with_run).map([&into](const auto& actors) {
-    for (const auto& [id, key] : actors)
-      into[id].is_actor = true;
-  });
+  return store::find_actors(tables, with_run)
+    .transform([&into](const auto& actors) {
+      for (const auto& [id, key] : actors)
+        into[id].is_actor = true;
+    });
 }
 
 } // namespace
@@ -146,9 +147,9 @@ expected<workflow_statuses> read_workflow_statuses(connection& database,
       });
     });
   };
-  return store::in_chunks(ids, read).map_error(naming(queue)).map([&all] {
-    return std::move(all);
-  });
+  return store::in_chunks(ids, read)
+    .transform_error(naming(queue))
+    .transform([&all] { return std::move(all); });
 }
 
 expected<std::optional<job_parent>> read_parent(connection& database,
@@ -157,7 +158,7 @@ expected<std::optional<job_parent>> read_parent(connection& database,
                                                 const row& child) {
   const auto link = cell_of(child, jobs, column_role::parent).as_octets();
   return store::read_child_link({database, sql, jobs}, link.value_or(""))
-    .map([](const std::vector<row>& found) -> std::optional<job_parent> {
+    .transform([](const std::vector<row>& found) -> std::optional<job_parent> {
       if (found.empty())
         return std::nullopt;
       auto parent = store::read_parent_job(store::text_at(found.front(), 0));

@@ -10,7 +10,7 @@ expected<finding> check_index(connection& on, const dialect& speaks,
     return finding{"index", level::fine, "claims are ordered by id only"};
   const auto found = on.execute(advice->find, {});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->rows->size() != 1
       || found->rows->at(0, 0).as_integer().value_or(1) > 0)
     return finding{"index", level::fine,

@@ -299,7 +299,7 @@ findings check_dead_letters(subscription& of, const table_name& to,
 expected<std::vector<table_column>> read_columns(connection& from,
                                                  const subscription& of) {
   return from.examine(of, of.description.name())
-    .map([](const table_facts& facts) {
+    .transform([](const table_facts& facts) {
       std::vector<table_column> columns;
       for (const auto& c : facts.columns)
         columns.push_back({c.name, column_role::data, c.is_computed, c.type});
@@ -331,7 +331,7 @@ expected<examination> examine(connection& on, const subscription& of) {
   const auto& t = of.description;
   const auto queue = look_at(on, of, t.name(), seen.found, columns_check);
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   if (!queue->columns.empty())
     append(seen.found, check_columns(t, queue->columns));
   seen.columns = queue->columns;
@@ -345,7 +345,7 @@ expected<examination> examine(connection& on, const subscription& of) {
     return seen;
   const auto dead = look_at(on, of, *to, seen.found, dead_check);
   if (!dead)
-    return tl::make_unexpected(dead.error());
+    return std::unexpected(dead.error());
   if (!queue->columns.empty() && !dead->columns.empty())
     append(seen.found,
            check_dead_letters(seen.of, *to, queue->columns, dead->columns));

@@ -73,7 +73,8 @@ expected<status_counts> count_by_status(connection& link, const dialect& sql,
          "FROM {jobs} WHERE {in_queue} AND {processed_at} IS NULL LIMIT ?) AS "
          "jobs GROUP BY inbox_status ORDER BY 2 DESC, 1",
          {status, sql::literal(std::to_string(most_status_rows))})
-    .map([](const execution& found) { return status_counts_in(*found.rows); });
+    .transform(
+      [](const execution& found) { return status_counts_in(*found.rows); });
 }
 
 /// @pre the table has a status and a processed_at column.

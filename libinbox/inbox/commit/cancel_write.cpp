@@ -17,7 +17,7 @@ public:
     for (const auto& job : writes) {
       const auto cleans_up = request(batch, *job.id);
       if (!cleans_up)
-        return tl::make_unexpected(cleans_up.error());
+        return std::unexpected(cleans_up.error());
       if (*cleans_up) {
         job.end->what = event::release;
         job.end->error = {};

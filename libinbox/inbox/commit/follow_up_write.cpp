@@ -54,7 +54,7 @@ write_mail_of_pairs(const store::executor& tables,
     .and_then([&](std::set<std::string> woken) {
       if (!mail.empty())
         woken.emplace(signals_queue);
-      return store::insert_mail(tables, mail, now).map([&woken] {
+      return store::insert_mail(tables, mail, now).transform([&woken] {
         return std::move(woken);
       });
     });
@@ -75,9 +75,10 @@ expected<void> insert_follow_ups(write_batch& batch,
   const auto put = [&](std::size_t at, row_values& values) {
     return put_values(*others[at]->queue, others[at]->row, batch.now, values);
   };
-  insertions inserts{batch.sql, target, [&batch](const insertion& some) {
-                       return run(batch.database, some).map([](const auto&) {});
-                     }};
+  insertions inserts{
+    batch.sql, target, [&batch](const insertion& some) {
+      return run(batch.database, some).transform([](const auto&) {});
+    }};
   written_groups groups{target};
   auto woken = inserts
                  .add(groups.noting(
@@ -106,7 +107,7 @@ expected<routed_row> route_job(follow_up_job job) {
   if (!last || last->description.name().qualified() != job.table) {
     auto queue = standard_queue("follow-ups", {}, job.table);
     if (!queue)
-      return tl::make_unexpected(std::move(queue).error());
+      return std::unexpected(std::move(queue).error());
     last = std::make_shared<const subscription>(std::move(*queue));
   }
   return routed_row{.queue = last, .row = std::move(job.row)};
@@ -146,10 +147,10 @@ expected<shared_write>
 follow_up_write_for(const delivery& job, const outcome& answer, bool ends_job) {
   auto items = detail::follow_up_codec::read(answer);
   if (!items)
-    return tl::make_unexpected(std::move(items).error());
+    return std::unexpected(std::move(items).error());
   const auto routes = job_channel::routes_of(job.of());
   if (!routes)
-    return tl::make_unexpected(follow_up_error(
+    return std::unexpected(follow_up_error(
       "they need a queue in a database; over a broker, use a publisher"));
   const auto trace = detail::trace_of(job);
   auto write = std::make_shared<follow_up_write>();
@@ -157,7 +158,7 @@ follow_up_write_for(const delivery& job, const outcome& answer, bool ends_job) {
     continue_trace(item, trace);
     auto next = route_follow_up(std::move(item), *routes, job.claimed_at());
     if (!next)
-      return tl::make_unexpected(follow_up_error(next.error().message()));
+      return std::unexpected(follow_up_error(next.error().message()));
     write->takes_unique_key |= ends_job && has_key_of(*next, job);
     write->rows.push_back(std::move(*next));
   }

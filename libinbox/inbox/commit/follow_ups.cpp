@@ -200,7 +200,7 @@ detail::follow_up_codec::read(const outcome& answer) {
     visit_follow_up(reader, item);
   }
   if (!reader.is_valid)
-    return tl::make_unexpected(
+    return std::unexpected(
       follow_up_error("this service cannot read them; upgrade it to the "
                       "release of the handler's node"));
   return all;

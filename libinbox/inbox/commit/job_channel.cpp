@@ -28,7 +28,7 @@ void job_channel::submit(const delivery& job, job_writes writes,
   if (!notify_) {
     lock.unlock();
     if (done)
-      done(tl::make_unexpected(lease_lost_error()));
+      done(std::unexpected(lease_lost_error()));
     return;
   }
   writes_.push_back({.delivery = job.number(),
@@ -131,7 +131,7 @@ void job_channel::close() {
   lock.unlock();
   for (const auto& write : waiting)
     if (write.done)
-      write.done(tl::make_unexpected(lease_lost_error()));
+      write.done(std::unexpected(lease_lost_error()));
 }
 
 std::vector<fenced_write> job_channel::take_writes() {

@@ -101,7 +101,7 @@ conclusion with_follow_ups(const delivery& job, const outcome& answer,
                            const circumstances& with) {
   auto write = follow_up_write_for(job, answer);
   if (!write)
-    return conclude(job, tl::make_unexpected(std::move(write).error()), with);
+    return conclude(job, std::unexpected(std::move(write).error()), with);
   conclusion done;
   done.decision = settle(job, answer);
   add_write(done.decision.end, std::move(*write));

@@ -70,7 +70,7 @@ expected<optional_expiry> expiry_of(const delivery& job) {
   if (!has_deadline(job))
     return std::nullopt;
   return expiry_in(role_text(job, column_role::headers))
-    .map([&job](optional_expiry own) -> optional_expiry {
+    .transform([&job](optional_expiry own) -> optional_expiry {
       // A job that was added after its deadline cannot have started in time.
       if (was_interrupted(job))
         return own < role_cell(job, column_role::created_at).as_time()

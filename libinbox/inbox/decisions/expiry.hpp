@@ -17,7 +17,7 @@ inline constexpr std::string_view held_back_reason = "held back by a limit";
 expected<std::optional<time_point>> expiry_of(const delivery& job);
 
 /// What workers return for a job that has expired while it waited for them.
-inline tl::unexpected<failure> too_late_to_start() {
+inline std::unexpected<failure> too_late_to_start() {
   return refuse(errc::not_started, "the job has expired");
 }
 

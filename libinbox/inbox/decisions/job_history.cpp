@@ -48,7 +48,7 @@ public:
     for (const auto& write : writes) {
       const auto found = read_job_history(batch.tables(), *write.id);
       if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
       for (const auto& job : *found) {
         ids.push_back(*write.id);
         histories.emplace_back(

@@ -190,7 +190,7 @@ suspects::record& suspects::record_of(const delivery& job) {
 }
 
 handled node_lost(std::string reason, bool was_alone) {
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::connection_lost, std::move(reason)}.with_native(
       was_alone ? lost_alone_code : node_lost_code));
 }

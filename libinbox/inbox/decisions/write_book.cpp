@@ -10,7 +10,7 @@ void answer_writes(const std::vector<fenced_write>& writes,
                    const std::optional<failure>& error) {
   for (const auto& write : writes)
     if (write.done)
-      write.done(error ? tl::make_unexpected(*error) : expected<void>{});
+      write.done(error ? std::unexpected(*error) : expected<void>{});
 }
 
 std::shared_ptr<const job_writes>

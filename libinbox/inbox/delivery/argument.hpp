@@ -62,7 +62,7 @@ struct argument_of<publisher_of<Messages...>> {
     return from(about.signal());
   }
   static expected<publisher_of<Messages...>> from(const stop_signal& asked) {
-    return argument_of<publisher>::from(asked).map(
+    return argument_of<publisher>::from(asked).transform(
       [](publisher to) { return publisher_of<Messages...>{std::move(to)}; });
   }
 };
@@ -96,7 +96,7 @@ struct argument_of<client<Db>> {
     return from(about.signal());
   }
   static expected<client<Db>> from(const stop_signal& asked) {
-    return client_base::take(asked).map(
+    return client_base::take(asked).transform(
       [](client_base on) { return client<Db>{std::move(on)}; });
   }
 };
@@ -135,7 +135,7 @@ private:
   template <class Db>
   void join(const transaction<Db>& in) {
     insert = [&in](const subscription& to, const new_row& row, time_point now) {
-      return enqueue_many(in, to, {&row, 1}, now).map([](const auto&) {});
+      return enqueue_many(in, to, {&row, 1}, now).transform([](const auto&) {});
     };
   }
 
@@ -202,7 +202,7 @@ handled call_with(std::type_identity<std::tuple<P...>>,
     std::optional<failure> missing;
     (note_missing(arguments, missing), ...);
     if (missing)
-      return tl::make_unexpected(std::move(*missing));
+      return std::unexpected(std::move(*missing));
     handled answer;
     try {
       answer = call(pass<P>(arguments)...);

@@ -50,7 +50,7 @@ expected<client_base> client_base::take(const stop_signal& asked) {
                   "only a service can give connections to handlers");
   const auto& from = scope->lends();
   return from->lend(asked.token(), scope->writes_by())
-    .map([&from](handler_client* on) {
+    .transform([&from](handler_client* on) {
       return client_base{from, on};
     });
 }
@@ -68,7 +68,7 @@ void client_base::end(handled& answer) {
   // The one explains a failure, the other must not be acknowledged.
   const bool explains = fault->code() == errc::would_block_itself;
   if (explains != answer.has_value())
-    answer = tl::make_unexpected(std::move(*fault));
+    answer = std::unexpected(std::move(*fault));
 }
 
 } // namespace inbox

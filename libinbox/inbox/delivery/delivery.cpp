@@ -142,7 +142,7 @@ expected<delivery> delivery::from_row(shared_statements of,
       .on_table(described.name().qualified());
   };
   if (!reads(described.id(), d.id()))
-    return tl::make_unexpected(named(unfit(described.id(), d.id())));
+    return std::unexpected(named(unfit(described.id(), d.id())));
   if (std::binary_search(rows.missing.begin(), rows.missing.end(), index))
     d.fault_ = named(
       {errc::undecodable, "the fetch returned no row for the id "
@@ -219,8 +219,7 @@ expected<header_map> delivery::stored_headers() const {
     return header_map{};
   const auto text = stored.as_text();
   const auto* c = of_->description().find(column_role::headers);
-  auto read = text ? parse_headers(*text)
-                   : tl::make_unexpected(unfit(*c, stored));
+  auto read = text ? parse_headers(*text) : std::unexpected(unfit(*c, stored));
   if (!read)
     return refuse(read.error().code(),
                   "column " + c->name + ": " + read.error().message());

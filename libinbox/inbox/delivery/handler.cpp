@@ -38,7 +38,7 @@ failure exception_failure(errc code, std::string_view before) {
 }
 
 handled handler_threw() {
-  return tl::make_unexpected(
+  return std::unexpected(
     exception_failure(errc::handler_failed, "the handler threw: "));
 }
 

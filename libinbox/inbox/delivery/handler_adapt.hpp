@@ -101,7 +101,7 @@ consteval bool check_input() {
 template <class Answer>
 inline constexpr bool is_reply = published<Answer>;
 template <class T>
-inline constexpr bool is_reply<tl::expected<T, outcome>> = published<T>;
+inline constexpr bool is_reply<std::expected<T, outcome>> = published<T>;
 
 /// The JSON Schema that a type tells by a function in its namespace, as
 /// `inbox_message` tells its name; empty without one.
@@ -118,7 +118,7 @@ struct reply_of {
   using type = Answer;
 };
 template <class T>
-struct reply_of<tl::expected<T, outcome>> {
+struct reply_of<std::expected<T, outcome>> {
   using type = T;
 };
 
@@ -167,7 +167,7 @@ handled reply(const context& about, const T& value) {
 }
 
 template <class T>
-handled reply(const context& about, const tl::expected<T, outcome>& answer) {
+handled reply(const context& about, const std::expected<T, outcome>& answer) {
   return answer ? reply(about, *answer) : handled{answer.error()};
 }
 
@@ -184,7 +184,7 @@ public:
   handled operator()(const delivery& d, context& about) const {
     auto read = input_of<input>::read(d);
     if (!read)
-      return tl::make_unexpected(std::move(read).error());
+      return std::unexpected(std::move(read).error());
     try {
       return call_with(further_of<F>{}, about, [&](auto&&... more) {
         const auto run = [&]() -> decltype(auto) {
@@ -248,7 +248,7 @@ public:
         places.push_back(i);
         items.emplace_back(*rows[i], signal, std::move(*read));
       } else {
-        answers[i] = tl::make_unexpected(std::move(read).error());
+        answers[i] = std::unexpected(std::move(read).error());
       }
     if (!items.empty())
       run(batch<input>{std::move(items), signal}, *signal, places, answers);
@@ -337,7 +337,7 @@ handler adapt(F f) {
     static_assert(
       answers,
       "inbox: a handler returns inbox::outcome, void, a value whose type has "
-      "an inbox_message, or tl::expected of that value and inbox::outcome");
+      "an inbox_message, or std::expected of that value and inbox::outcome");
     if constexpr (takes_input && answers) {
       using input = std::tuple_element_t<0, parameters>;
       static_assert(detail::is_lendable<input>,

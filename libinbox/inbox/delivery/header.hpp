@@ -29,7 +29,7 @@ expected<T> header(const context& about, std::string_view name) {
   auto held = detail::find_header(about, name,
                                   column<typename kept::type>::type);
   if (!held)
-    return tl::make_unexpected(std::move(held).error());
+    return std::unexpected(std::move(held).error());
   T into{};
   if (!held->is_null())
     if (auto read = detail::read_member(held->view(), into); !read)
@@ -54,7 +54,7 @@ inline constexpr bool
 template <class Source, class T>
 expected<void> read_header(const context& about, T& into) {
   return header<typename Source::value_type>(about, Source::name)
-    .map([&into](typename Source::value_type read) {
+    .transform([&into](typename Source::value_type read) {
       into.*Source::member = std::move(read);
     });
 }
@@ -63,9 +63,10 @@ template <class T, class... Parts>
 expected<T> read_headers(const context& about, list<Parts...>) {
   T into{};
   expected<void> read;
-  ((read = read_header<typename Parts::source>(about, into), read.has_value())
-   && ...);
-  return read.map([&into] { return std::move(into); });
+  (void)((read = read_header<typename Parts::source>(about, into),
+          read.has_value())
+         && ...);
+  return read.transform([&into] { return std::move(into); });
 }
 
 } // namespace detail

@@ -102,7 +102,7 @@ publisher wrap(const std::vector<publish_layer>& layers, publisher to) {
         try {
           return layer(message, next);
         } catch (...) {
-          return tl::make_unexpected(detail::exception_failure(
+          return std::unexpected(detail::exception_failure(
             errc::handler_failed, "a layer around the publisher threw: "));
         }
       }};

@@ -37,7 +37,7 @@ expected<bool> remember_message(std::string message_id, Add add) {
     return add(to, rows_of(std::span<const seen_message>{&one, 1}));
   });
   if (!noted && !is_repeated(noted.error()))
-    return tl::make_unexpected(noted.error());
+    return std::unexpected(noted.error());
   return !noted;
 }
 

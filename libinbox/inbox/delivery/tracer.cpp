@@ -118,7 +118,7 @@ expected<void> detail::trace_step(const tracer& by, const delivery& job,
   const row_trace trace{by, job, step};
   const trace_scope here{[&trace] { return trace.headers(); }};
   auto ran = run();
-  trace.end(ran.map([] { return ack(); }));
+  trace.end(ran.transform([] { return ack(); }));
   return ran;
 }
 

@@ -124,7 +124,7 @@ expected<std::vector<row_id>> enqueue_many(const transaction<Db>& in,
 template <class Db, described Row>
 expected<row_id> enqueue(const transaction<Db>& in, const Row& row) {
   return enqueue_many(in, std::span<const Row>{&row, 1})
-    .map([](std::vector<row_id> ids) { return std::move(ids.front()); });
+    .transform([](std::vector<row_id> ids) { return std::move(ids.front()); });
 }
 
 } // namespace inbox

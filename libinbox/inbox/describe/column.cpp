@@ -2,8 +2,8 @@
 
 namespace inbox {
 
-tl::unexpected<failure> refuse_value(const value_view& found,
-                                     std::string_view wanted) {
+std::unexpected<failure> refuse_value(const value_view& found,
+                                      std::string_view wanted) {
   return refuse(errc::wrong_type,
                 "the value is " + std::string{to_string(found.kind())} + " ("
                   + found.to_display() + "); the member takes "
@@ -34,12 +34,12 @@ expected<void> column<header_map>::read(const value_view& from,
   const auto text = from.as_text();
   if (!text)
     return refuse_value(from, "a JSON object of strings");
-  return parse_headers(*text).map(
+  return parse_headers(*text).transform(
     [&into](header_map read) { into = std::move(read); });
 }
 
 expected<value> column<header_map>::write(const header_map& from) {
-  return to_json(from).map(
+  return to_json(from).transform(
     [](std::string text) { return value::json(std::move(text)); });
 }
 

@@ -44,8 +44,8 @@ concept column_value = requires(const value_view& from, T& into, const T& out) {
 };
 
 /// `errc::wrong_type` for a value a member cannot take.
-tl::unexpected<failure> refuse_value(const value_view& found,
-                                     std::string_view wanted);
+std::unexpected<failure> refuse_value(const value_view& found,
+                                      std::string_view wanted);
 
 namespace detail {
 

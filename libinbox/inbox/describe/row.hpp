@@ -19,10 +19,10 @@ namespace detail {
 std::optional<value_view> value_in(const row& from, std::size_t position,
                                    std::string_view name);
 
-tl::unexpected<failure> refuse_missing(std::string_view column);
-tl::unexpected<failure> refuse_null(std::string_view column);
+std::unexpected<failure> refuse_missing(std::string_view column);
+std::unexpected<failure> refuse_null(std::string_view column);
 /// The same failure, its message led by the column.
-tl::unexpected<failure> in_column(failure why, std::string_view column);
+std::unexpected<failure> in_column(failure why, std::string_view column);
 
 /// Where a column of that name stands in the description.
 consteval std::size_t position_of(facts all, std::string_view name) {
@@ -158,7 +158,7 @@ expected<T> read_row(const row& from) {
                 "constructor");
   expected<T> into{T{}};
   if (auto read = read_row_into(from, *into); !read)
-    return tl::unexpected(std::move(read).error());
+    return std::unexpected(std::move(read).error());
   return into;
 }
 
@@ -170,7 +170,7 @@ template <described T>
 expected<std::vector<value>> insert_values(const T& from) {
   std::vector<value> values;
   if (auto written = detail::put_row<T>(&from, values); !written)
-    return tl::unexpected(std::move(written).error());
+    return std::unexpected(std::move(written).error());
   return values;
 }
 

@@ -14,7 +14,7 @@ expected<stored_state> read_state(const table_access& access,
   return store::query_through(
     access, [&unique_key](const store::executor& tables) {
       return store::read_actor_state(tables, unique_key)
-        .map([&unique_key](store::job_of_key row) {
+        .transform([&unique_key](store::job_of_key row) {
           return stored_state{.key = unique_key,
                               .json = std::move(row.payload),
                               .version = row.version};
@@ -33,7 +33,7 @@ expected<std::vector<stored_state>> list_states(const table_access& access,
                             .limit = static_cast<std::uint32_t>(options.limit)};
   return store::query_through(access, [&filter](const store::executor& tables) {
     return store::select_actor_range(tables, "payload", filter)
-      .map([&queue = *tables.of.queue](const std::vector<row>& actors) {
+      .transform([&queue = *tables.of.queue](const std::vector<row>& actors) {
         std::vector<stored_state> page;
         for (const auto& actor : actors)
           page.push_back({.key = store::text_at(actor, 1).substr(
@@ -48,14 +48,15 @@ expected<std::vector<stored_state>> list_states(const table_access& access,
 std::optional<expected<std::string>>
 answer_query(const actor_query& query, const expected<stored_state>& stored) {
   if (!stored && stored.error().code() != errc::no_such_job)
-    return tl::make_unexpected(store::as_unsent(as_read_error(stored.error())));
+    return std::unexpected(store::as_unsent(as_read_error(stored.error())));
   if (stored && stored->version > query.version)
     return std::nullopt;
   try {
     const auto reply = query.call(stored ? stored->json : store::initial_state);
-    return reply ? std::optional{reply->map_error(store::as_answer)} : reply;
+    return reply ? std::optional{reply->transform_error(store::as_answer)}
+                 : reply;
   } catch (...) {
-    return tl::make_unexpected(
+    return std::unexpected(
       exception_failure(errc::handler_failed, "the query threw: "));
   }
 }

@@ -40,7 +40,7 @@ public:
 
 private:
   static pause fail(failure why) {
-    return {.answer = handled{tl::make_unexpected(std::move(why))}};
+    return {.answer = handled{std::unexpected(std::move(why))}};
   }
 
   pause begin() {
@@ -144,7 +144,7 @@ private:
 
   [[nodiscard]] handled answer_for(const turn_result& result) const {
     if (result.error)
-      return tl::make_unexpected(*result.error);
+      return std::unexpected(*result.error);
     const bool has_read = !result.mail.read.empty();
     if (result.wait)
       return wait_for_code(*result.wait, !has_read);

@@ -173,7 +173,7 @@ void actor_turn::conclude() {
 
 void actor_turn::note_failure(message_outcome outcome, const failure& why) {
   outcome_ = outcome;
-  verdict_ = tl::make_unexpected(why);
+  verdict_ = std::unexpected(why);
 }
 
 bool actor_turn::take_in(const message_scope& scope, const incoming& message) {
@@ -408,7 +408,7 @@ bool actor_turn::end(const open_message& message, const failure& why,
                      end_cause cause, bool may_notify) {
   try {
     auto output = begin_output();
-    const bool is_aside = output.end(message, tl::make_unexpected(why), cause,
+    const bool is_aside = output.end(message, std::unexpected(why), cause,
                                      may_notify);
     add_output(std::move(output));
     return is_aside;

@@ -34,25 +34,25 @@ expected<std::string> ask_and_wait(const subscription& queue,
                                          store::brief_lock_wait};
       return query(tables, status);
     };
-    return steps.read(reader, time_left()).map([&] {
+    return steps.read(reader, time_left()).transform([&] {
       return std::move(status);
     });
   };
   const auto stored_reply = [&](const store::executor& tables, auto& status) {
-    return store::read_replies(tables, {&address, 1}).map([&](auto found) {
-      if (!found.empty())
-        status.reply = std::move(found.front());
-    });
+    return store::read_replies(tables, {&address, 1})
+      .transform([&](auto found) {
+        if (!found.empty())
+          status.reply = std::move(found.front());
+      });
   };
   const auto present_status = [&](const store::executor& tables, auto& status) {
-    return store::read_statuses(tables, {&address, 1}).map([&](auto found) {
-      status = std::move(found.at(address));
-    });
+    return store::read_statuses(tables, {&address, 1})
+      .transform([&](auto found) { status = std::move(found.at(address)); });
   };
   // A repeat that has a reply is not sent, because it could start a new job.
   expected<store::request_status> status;
   while (!store::is_generated_key(address.request_key)) {
-    status = read(stored_reply).map_error(as_read_error);
+    status = read(stored_reply).transform_error(as_read_error);
     if (status || status.error().code() != errc::busy
         || steps.now() >= polls.deadline())
       break;
@@ -62,20 +62,20 @@ expected<std::string> ask_and_wait(const subscription& queue,
     return steps.may_have_run ? store::unconfirmed_turn(why.message())
                               : store::as_unsent(why);
   };
-  return status.map_error(unsent)
+  return status.transform_error(unsent)
     .and_then([&](const store::request_status known) -> expected<std::string> {
       if (known.reply)
         return store::reply_for(address, *known.reply);
       if (const auto sent = steps.send(request, time_left()); !sent)
-        return tl::make_unexpected(unsent(sent.error()));
+        return std::unexpected(unsent(sent.error()));
       do {
         status = steps.pause(polls);
         if (!status->has_ended())
-          status = read(present_status).map_error(as_read_error);
+          status = read(present_status).transform_error(as_read_error);
       } while (!polls.is_final(status, steps.now()));
       return store::final_reply(status, address, timeout);
     })
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 } // namespace detail

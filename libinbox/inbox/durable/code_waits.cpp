@@ -97,14 +97,14 @@ expected<bool> code_wait_waker::wake(const store::executor& tables,
     filter.range = near_range;
   const auto waiting = store::read_code_waits(tables, now, filter);
   if (!waiting)
-    return tl::make_unexpected(waiting.error());
+    return std::unexpected(waiting.error());
   std::vector<value> ids;
   for (const auto& actor : *waiting)
     ids.push_back(value::copy_of(actor.at(0)));
   const auto wake_some = [&](std::span<const value> some, std::size_t) {
     return store::end_code_waits(tables, some, now);
   };
-  return store::in_chunks(ids, wake_some).map([&] {
+  return store::in_chunks(ids, wake_some).transform([&] {
     searches_.on_searched(scope, !ids.empty(), now);
     return !ids.empty();
   });

@@ -142,7 +142,7 @@ void direct_turn::finish(const replies& answers, bool has_committed) {
       const bool is_once = store::is_generated_key(request.key);
       const auto found = answers.find(request.key);
       if (is_unknown && is_once)
-        reply = tl::make_unexpected(store::unconfirmed_turn(cause));
+        reply = std::unexpected(store::unconfirmed_turn(cause));
       else if (found != answers.end() && is_once)
         reply = found->second.json;
       else if (found != answers.end())
@@ -168,7 +168,7 @@ expected<direct_claim> claim_directly(const store::executor& tables,
   }
   const auto read_earlier_replies = [&] {
     return store::read_replies(tables, repeats, store::max_repeated_reply)
-      .map([&unclaimed](std::vector<store::stored_reply> found) {
+      .transform([&unclaimed](std::vector<store::stored_reply> found) {
         for (auto& reply : found)
           if (const auto turn = unclaimed.find(reply.to.actor_key);
               turn != unclaimed.end())
@@ -178,7 +178,7 @@ expected<direct_claim> claim_directly(const store::executor& tables,
   const auto key_column
     = tables.of.jobs->position(column_role::unique_key).value_or(0);
   auto claim = store::lease_idle_actors(tables, keys, now, read_earlier_replies)
-                 .map([&](store::leased_actors leased) {
+                 .transform([&](store::leased_actors leased) {
                    direct_claim found{.jobs = std::move(leased.jobs)};
                    for (std::size_t at = 0; at < leased.records.size(); ++at) {
                      auto turn = unclaimed.extract(

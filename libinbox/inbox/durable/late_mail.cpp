@@ -21,7 +21,7 @@ expected<bool> keep_for_restore(const store::executor& tables,
   const auto job = store::read_job(tables, mail.job);
   if (!job || job->empty()
       || store::text_at(job->front(), 1) != cancelled_reason)
-    return job.map([](const auto&) { return false; });
+    return job.transform([](const auto&) { return false; });
   return store::lock_mail_owner(tables, mail.job)
     .and_then([&](const store::mail_owner& actor) -> expected<bool> {
       if (actor.is_unfinished)
@@ -33,7 +33,7 @@ expected<bool> keep_for_restore(const store::executor& tables,
                {.transaction = transaction, .queue = *tables.of.queue},
                {.id = mail.job, .run_id = actor.run_id, .is_overdue = true},
                mail, sent_at)
-        .map([](signal_result) { return true; });
+        .transform([](signal_result) { return true; });
     });
 }
 
@@ -44,7 +44,7 @@ expected<bool> delete_told_copy(const store::executor& tables, const value& job,
   for (mail_options page{.limit = 100};;) {
     const auto found = store::read_aside(tables, job, page);
     if (!found || found->empty())
-      return found.map([](const auto&) { return false; });
+      return found.transform([](const auto&) { return false; });
     for (const auto& stored : *found) {
       const auto& copy = stored.message;
       page.after = copy.number;
@@ -84,12 +84,12 @@ expected<void> keep_failed_message(const store::executor& signals,
                                : store::aside_origin::mail};
   const auto is_kept
     = holds("was_refused")
-        ? store::read_job(tables, job).map([&](const auto& found) {
+        ? store::read_job(tables, job).transform([&](const auto& found) {
             return !found.empty() || holds("deletes_when_done");
           })
         : delete_told_copy(tables, job, copy.json);
   if (is_kept != true)
-    return is_kept.map([](bool) {});
+    return is_kept.transform([](bool) {});
   return store::set_aside(tables, job, notice.failed_receiver(), copy, now);
 }
 
@@ -121,7 +121,7 @@ expected<signal_result> end_late_mail(const store::executor& signals,
                          {signals.database, signals.sql, *mail.queue},
                          mail.signal->job);
   if (!moved)
-    return tl::make_unexpected(moved.error());
+    return std::unexpected(moved.error());
   const auto& queue = *moved ? **moved : *mail.queue;
   const auto transaction = signals_on(signals.database, signals.sql);
   auto sent = *moved ? store::write_to_job(
@@ -130,7 +130,7 @@ expected<signal_result> end_late_mail(const store::executor& signals,
                      : signal_result::too_late;
   if (sent != signal_result::too_late)
     return sent;
-  return end_with_receiver(signals, queue, mail, now).map([] {
+  return end_with_receiver(signals, queue, mail, now).transform([] {
     return signal_result::too_late;
   });
 }

@@ -27,7 +27,7 @@ public:
       const auto& one = job.as<statement_write>();
       auto text = to_native_statement(batch.sql, one.text_, one.values_.size());
       if (!text)
-        return tl::make_unexpected(std::move(text).error());
+        return std::unexpected(std::move(text).error());
       statements.push_back({.text = std::move(*text), .values = one.values_});
     }
     if (auto* server = dynamic_cast<store::server_settings*>(&batch.database))
@@ -64,7 +64,7 @@ void message_output::add(std::vector<detail::pending_effect> effects,
   if (!erases)
     return;
   for (const auto& open : agenda.promises())
-    end(open_message{open}, tl::make_unexpected(erased_receiver()));
+    end(open_message{open}, std::unexpected(erased_receiver()));
   agenda.clear();
 }
 
@@ -84,7 +84,7 @@ void message_output::add_one(detail::pending_effect& next) {
     case reply:
       if (const auto open = agenda.find(agenda_entry::kind::promise, next.name))
         end(open_message{open}, next.error
-                                  ? tl::make_unexpected(*next.error)
+                                  ? std::unexpected(*next.error)
                                   : expected<std::string>{next.payload});
       return;
     case timer:

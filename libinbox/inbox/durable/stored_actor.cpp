@@ -66,7 +66,7 @@ private:
       const value proposed{store::new_run_id()};
       const auto started = store::start_runs(tables, {&id, 1}, {&proposed, 1});
       if (!started)
-        return tl::make_unexpected(started.error());
+        return std::unexpected(started.error());
       actor_.run_id = started->front();
     }
     return store::read_steps(tables, actor_.run_id)
@@ -98,7 +98,7 @@ private:
       return {};
     return deliver_before_deadlines(tables, std::array{&job_}, now)
       .and_then([&](const auto& delivered) {
-        return read_run(tables).map(
+        return read_run(tables).transform(
           [&] { run_->delivery = delivered.front(); });
       });
   }
@@ -114,7 +114,7 @@ private:
                                      mail.last, messages_per_claim,
                                      short_message_size);
     if (!page)
-      return tl::make_unexpected(page.error());
+      return std::unexpected(page.error());
     std::size_t bytes = 0;
     for (auto& message : *page) {
       if (message.json.empty()) {
@@ -190,7 +190,7 @@ expected<void> check_claimed_state(const store::executor& tables,
   const auto id = job.shared_id();
   const auto found = store::read_payloads(tables, {&id, 1});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->empty()
       || store::text_at(found->begin()->second, 1) != job.payload())
     return refuse(errc::interrupted, "the job has lost its lease");
@@ -216,7 +216,7 @@ expected<stored_actor> load_actor(const workflow_environment& environment,
     done = environment.query(job.of(), [&job](const store::executor& tables) {
       return check_claimed_state(tables, job);
     });
-  return done.map([&reader] { return std::move(reader).take(); });
+  return done.transform([&reader] { return std::move(reader).take(); });
 }
 
 } // namespace inbox

@@ -38,7 +38,7 @@ public:
       .and_then([this] { return store::raise_priority(tables_, raised_); })
       .and_then([this] { return write_snoozed(); })
       .and_then([this] { return end_erased(); })
-      .map([&] { await_commit(turns); });
+      .transform([&] { await_commit(turns); });
   }
 
 private:
@@ -158,7 +158,7 @@ private:
         tables_, *job->id, turn.run_id,
         turn.progress.value_or(turn.stored_progress).last, batch_.now);
       if (!has_successor)
-        return tl::make_unexpected(has_successor.error());
+        return std::unexpected(has_successor.error());
       if (*has_successor)
         make_due_now(batch_, *job);
       for (const auto& write : turn.erasure->all)

@@ -107,7 +107,7 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
   // A busy actor parks, so that its position in the mailbox is stored.
   while (taken_ < messages_per_claim || round_ == stored_round_) {
     if (auto done = read_page(topic, takes_requests); !done)
-      return tl::make_unexpected(std::move(done).error());
+      return std::unexpected(std::move(done).error());
     if (reader.next.empty()) {
       reader.last = std::max(reader.last, last_ordinal_);
       break;
@@ -118,7 +118,7 @@ run_journal::take_message(const std::string& topic, bool takes_requests) {
     // A page leaves out the JSON of long messages.
     if (reader.next.front().json.empty() && !reader.next.front().earlier_reply)
       if (auto done = read(read_body); !done)
-        return tl::make_unexpected(std::move(done).error());
+        return std::unexpected(std::move(done).error());
     auto message = std::move(reader.next.front());
     reader.next.pop_front();
     reader.last = message.ordinal;
@@ -211,17 +211,17 @@ expected<void> run_journal::write_in(connection& database, step_record record,
   if (is_held && *is_held && awaits_cancel
       && !is_standard_table(batch.queue.description))
     is_held = store::read_cancel_stage(batch.tables(), run_id_)
-                .map([](store::cancel_stage stage) {
+                .transform([](store::cancel_stage stage) {
                   return stage != store::cancel_stage::delivered;
                 });
   if (!is_held)
-    return tl::make_unexpected(is_held.error());
+    return std::unexpected(is_held.error());
   if (!*is_held || job_.why() == stop_reason::lease_lost)
     return refuse(errc::interrupted, "the job has lost its lease");
   pending().added.push_back(std::move(record));
   const auto write = take_pending();
   const pending_write one{.write = write.get(), .id = &id};
-  return write->apply(batch, {&one, 1}).map([&] {
+  return write->apply(batch, {&one, 1}).transform([&] {
     on_committed(*write); // or else the attempt ends
     fault_point("step_written");
   });

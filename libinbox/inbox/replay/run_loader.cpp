@@ -59,7 +59,7 @@ public:
         return is_one_trip ? expected<void>{} : read_mail();
       })
       .and_then([this] { return fill_readers(); })
-      .map([this] { return std::move(runs_); });
+      .transform([this] { return std::move(runs_); });
   }
 
 private:
@@ -71,7 +71,7 @@ private:
   expected<void> read_states() {
     if (is_guarded_by_token(*tables_.of.queue))
       return {};
-    return store::read_payloads(tables_, ids_).map([this](auto found) {
+    return store::read_payloads(tables_, ids_).transform([this](auto found) {
       states_ = std::move(found);
     });
   }
@@ -116,7 +116,7 @@ private:
                       {role_text_of(*job, column_role::run_id), mail->topic,
                        mail->last + 1, mail->last + most_messages_});
     return store::read_message_ranges(tables_, ranges, max_loaded_message)
-      .map([this](auto found) { messages_ = std::move(found); });
+      .transform([this](auto found) { messages_ = std::move(found); });
   }
 
   /// A long message, and those after it, are read when their turn comes.
@@ -170,7 +170,7 @@ prepare_deadlines(const store::executor& tables,
   const auto delivered = deliver_before_deadlines(tables, receivers, now);
   auto counts = delivered.and_then(
     [&](const auto&) { return store::read_run_counts(tables, run_ids); });
-  return counts.map([&](store::run_counts& by_run) {
+  return counts.transform([&](store::run_counts& by_run) {
     std::vector<shared_delivery> changed;
     for (std::size_t at = 0; at < due.size(); ++at) {
       auto& run = runs[due[at]->number()];
@@ -192,17 +192,18 @@ expected<loaded_runs> load_batch(const store::executor& tables,
     return prepare_deadlines(tables, jobs, all, clock());
   });
   if (!changed)
-    return tl::make_unexpected(changed.error());
+    return std::unexpected(changed.error());
   if (changed->empty())
     return runs;
-  return batch_loader{tables, *changed}.load().map([&](loaded_runs again) {
-    for (const auto& job : *changed)
-      if (const auto old = runs->extract(job->number());
-          again.contains(old.key()))
-        again[old.key()].delivery = old.mapped().delivery;
-    runs->merge(again);
-    return std::move(*runs);
-  });
+  return batch_loader{tables, *changed}.load().transform(
+    [&](loaded_runs again) {
+      for (const auto& job : *changed)
+        if (const auto old = runs->extract(job->number());
+            again.contains(old.key()))
+          again[old.key()].delivery = old.mapped().delivery;
+      runs->merge(again);
+      return std::move(*runs);
+    });
 }
 
 } // namespace
@@ -251,7 +252,7 @@ deliver_before_deadlines(const store::executor& tables,
        .key = key.empty() ? std::nullopt : std::optional{key}});
   }
   return store::move_queued_mail(tables, receivers, now)
-    .map([now](const auto& held) {
+    .transform([now](const auto& held) {
       std::vector<mail_delivery> all;
       for (const auto& since : held)
         all.push_back(
@@ -292,7 +293,7 @@ expected<void> find_earlier_replies(
         messages[requests.back()] = &message;
       }
   return store::read_replies(tables, requests, store::max_repeated_reply)
-    .map([&](std::vector<store::stored_reply> replies) {
+    .transform([&](std::vector<store::stored_reply> replies) {
       for (auto& reply : replies)
         if (auto* message = messages[reply.to])
           message->earlier_reply = std::move(reply);

@@ -11,8 +11,8 @@ namespace inbox {
 
 namespace {
 
-tl::unexpected<failure> child_failure(const child_status& child,
-                                      const std::string& why) {
+std::unexpected<failure> child_failure(const child_status& child,
+                                       const std::string& why) {
   return refuse(errc::job_failed, "job " + child.id + " of " + child.queue
                                     + " ended as "
                                     + std::string{to_string(child.state)}
@@ -32,8 +32,8 @@ expected<std::string> result_of_child(const child_status& child,
 }
 
 /// Called within a catch clause.
-tl::unexpected<failure> undecodable_record(const step_record& record) {
-  return tl::make_unexpected(detail::exception_failure(
+std::unexpected<failure> undecodable_record(const step_record& record) {
+  return std::unexpected(detail::exception_failure(
     errc::undecodable, "the value of " + std::string{to_string(record.kind)}
                          + " \"" + record.name + "\" does not decode: "));
 }
@@ -61,7 +61,7 @@ expected<void> release_step_savepoint(connection& database) {
   if (released)
     return {};
   if (database.is_lost())
-    return tl::make_unexpected(released.error());
+    return std::unexpected(released.error());
   return refuse(errc::statement,
                 "its transaction ended while it ran, as after a deadlock, a "
                 "COMMIT or DDL; let such errors leave the step");
@@ -128,8 +128,8 @@ expected<void> step_runner::run_in_transaction(detail::operation& step,
   if (!has_begun)
     ran = may_begin(step.name);
   if (!done)
-    return tl::make_unexpected(ran ? attempt_failure(done.error(), step.name)
-                                   : ran.error());
+    return std::unexpected(ran ? attempt_failure(done.error(), step.name)
+                               : ran.error());
   fault_point("step_committed");
   for (const auto& rows : added)
     environment_.on_added(rows);
@@ -173,7 +173,7 @@ expected<nlohmann::json> step_runner::try_once(detail::operation& step,
   try {
     *result = step.run(writes_by);
   } catch (...) {
-    result = tl::make_unexpected(
+    result = std::unexpected(
       detail::exception_failure(errc::handler_failed, subject + " threw: "));
   }
   running_ = nullptr;
@@ -183,7 +183,7 @@ expected<nlohmann::json> step_runner::try_once(detail::operation& step,
     return refuse(errc::timed_out,
                   subject + " did not end within " + in_words(*timeout));
   if (step.returned_error)
-    return tl::make_unexpected(*std::exchange(step.returned_error, {}));
+    return std::unexpected(*std::exchange(step.returned_error, {}));
   return result;
 }
 
@@ -198,12 +198,12 @@ expected<void> step_runner::call_untraced(detail::operation& step,
     if (job_.why() == stop_reason::none)
       failed_try_ = why;
     return step.policy ? refuse(errc::handler_failed, why.message())
-                       : tl::make_unexpected(why);
+                       : std::unexpected(why);
   }
   try {
     record.result = returned->dump();
   } catch (...) { // A retry would run the step again, and fail again.
-    return tl::make_unexpected(detail::exception_failure(
+    return std::unexpected(detail::exception_failure(
       errc::wrong_type, subject + " returned a value that is not JSON: "));
   }
   record.state = step_state::done;
@@ -226,7 +226,7 @@ expected<void> step_runner::call_lent(detail::operation& step,
   for (auto& later : left)
     handler_scope::leave(std::move(later));
   if (auto misuse = lent.let_go(); misuse && ran)
-    return tl::make_unexpected(std::move(*misuse));
+    return std::unexpected(std::move(*misuse));
   return ran;
 }
 
@@ -251,14 +251,14 @@ expected<void> decode_children(const run_journal& journal,
                                const step_record& record,
                                std::span<const store::stored_child> children) {
   while (!children.empty()) {
-    expected<std::vector<child_status>> page{tl::in_place, 1U,
+    expected<std::vector<child_status>> page{std::in_place, 1U,
                                              children.front()};
     if (awaited.reads_results && children.front().unread_bytes > 0)
       page = journal.read([children](const store::executor& tables) {
         return store::read_result_page(tables, children);
       });
     if (!page)
-      return tl::make_unexpected(attempt_failure(page.error(), record.name));
+      return std::unexpected(attempt_failure(page.error(), record.name));
     if (auto decoded = decode_child_page(awaited, record, *page); !decoded)
       return decoded;
     children = children.subspan(page->size());

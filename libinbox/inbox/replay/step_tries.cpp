@@ -19,7 +19,7 @@ std::string failed_tries_json(std::uint32_t tries, const failure& why) {
 expected<next_move> use_step(detail::operation& step,
                              const step_record& record) {
   if (record.state != step_state::failed)
-    return decode_record(step, record).map([] { return next_move{}; });
+    return decode_record(step, record).transform([] { return next_move{}; });
   const auto stored = detail::stored_value<expected<void>>::read(
     detail::parse_stored(record.result.value_or("")));
   if (!step.policy || stored)
@@ -64,7 +64,7 @@ expected<next_move> step_tries::reach(detail::operation& step,
 expected<next_move> step_tries::run(detail::operation& step,
                                     step_record record) {
   if (auto allowed = runner.may_begin(record.name); !allowed)
-    return tl::make_unexpected(std::move(allowed).error());
+    return std::unexpected(std::move(allowed).error());
   const auto before = record;
   if (before.state == step_state::retrying)
     journal.pending().closed.push_back(before);
@@ -79,7 +79,7 @@ expected<next_move> step_tries::run(detail::operation& step,
   if (!ran && before.state == step_state::retrying && journal.has_pending())
     journal.pending().closed.pop_back(); // keeps the count of tries
   if (!ran || has_transaction)
-    return ran.map([] { return next_move{}; });
+    return ran.transform([] { return next_move{}; });
   fault_point("step_ran");
   journal.pending().added.push_back(std::move(record));
   return next_move{.what = next_move::kind::commit, .then = [] {

@@ -42,7 +42,7 @@ workflow_cancel::deliver(detail::operation& awaited,
     return std::nullopt;
   const auto has_come = is_requested();
   if (!has_come)
-    return tl::make_unexpected(attempt_failure(has_come.error(), awaited.name));
+    return std::unexpected(attempt_failure(has_come.error(), awaited.name));
   if (!*has_come)
     return std::nullopt;
   return begin_cleanup(awaited, record);
@@ -72,7 +72,7 @@ expected<bool> workflow_cancel::is_requested() {
     .read([this](const store::executor& tables) {
       return store::read_cancel_stage(tables, journal_.run_id());
     })
-    .map([this](store::cancel_stage stage) {
+    .transform([this](store::cancel_stage stage) {
       if (stage < store::cancel_stage::requested)
         return false;
       records_.cancel->state = step_state::cancelled;
@@ -92,7 +92,7 @@ expected<next_move> workflow_cancel::begin_cleanup(detail::operation& awaited,
     return store::find_open_fan_out(tables, journal_.run_id());
   });
   if (!open)
-    return tl::make_unexpected(attempt_failure(open.error(), awaited.name));
+    return std::unexpected(attempt_failure(open.error(), awaited.name));
   if (*open)
     return waits_.park({.name = **open, .kind = step_kind::children});
   records_.cancel->result = nlohmann::json(awaited.name).dump();
@@ -130,12 +130,12 @@ expected<next_move> workflow_cancel::read_outcomes(detail::operation& awaited) {
     return next_move{};
   const auto children = journal_.load_children(record.name);
   if (!children)
-    return tl::make_unexpected(attempt_failure(children.error(), record.name));
+    return std::unexpected(attempt_failure(children.error(), record.name));
   if (std::ranges::count(*children, child_state::unfinished,
                          &child_status::state)
       > 0)
     return waits_.park(record);
-  return decode_children(journal_, awaited, record, *children).map([] {
+  return decode_children(journal_, awaited, record, *children).transform([] {
     return next_move{};
   });
 }

@@ -36,7 +36,7 @@ private:
   pause finish();
 
   pause end(handled answer);
-  pause fail(failure why) { return end(tl::make_unexpected(std::move(why))); }
+  pause fail(failure why) { return end(std::unexpected(std::move(why))); }
   pause fail_by_database(const failure& why);
 
   const workflow_environment& environment_;

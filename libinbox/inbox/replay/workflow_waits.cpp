@@ -107,7 +107,7 @@ wait_move workflow_waits::signal(detail::operation& wait,
     fault_point("timed_out");
     auto stored = journal_.load();
     if (!stored)
-      return tl::make_unexpected(attempt_failure(stored.error(), wait.name));
+      return std::unexpected(attempt_failure(stored.error(), wait.name));
     for (auto& one : *stored)
       if (one.kind == step_kind::signal && one.name == wait.name)
         return use(wait, std::move(one));
@@ -164,14 +164,14 @@ wait_move workflow_waits::receive(detail::operation& wait, step_record record,
   if (auto valid = detail::check_step_name(wait.text); !valid)
     return refuse(errc::handler_failed, valid.error().message());
   if (auto allowed = runner_.may_begin(wait.name); !allowed)
-    return tl::make_unexpected(std::move(allowed).error());
+    return std::unexpected(std::move(allowed).error());
   if (wait.takes_requests() && wait.name.size() > max_step_name_size - 4)
     return refuse(errc::handler_failed,
                   "the name of a wait for a request has more than 196 bytes");
   record.result.reset();
   auto message = journal_.take_message(wait.text, wait.takes_requests());
   if (!message)
-    return tl::make_unexpected(attempt_failure(message.error(), wait.name));
+    return std::unexpected(attempt_failure(message.error(), wait.name));
   if (*message) {
     record.result = std::move((*message)->json);
     wait.request_key = std::move((*message)->key);
@@ -180,7 +180,7 @@ wait_move workflow_waits::receive(detail::operation& wait, step_record record,
         replay::request_marker(record, wait.request_key));
     const auto decoded = decode_record(wait, record);
     end(record, decoded ? step_state::done : step_state::rejected);
-    return decoded.map([] { return next_move{}; });
+    return decoded.transform([] { return next_move{}; });
   }
   if (is_due && wait.timeout)
     return decide(wait, std::move(record), step_state::timed_out);
@@ -216,7 +216,7 @@ wait_move workflow_waits::use(detail::operation& wait, step_record record) {
     record.state = state;
     journal_.pending().changed.push_back(std::move(record));
   }
-  return decoded.map([] { return next_move{}; });
+  return decoded.transform([] { return next_move{}; });
 }
 
 wait_move workflow_waits::use_winner(detail::operation& wait,
@@ -239,7 +239,7 @@ wait_move workflow_waits::use_winner(detail::operation& wait,
 wait_move workflow_waits::start_children(detail::operation& wait,
                                          step_record record) {
   if (auto allowed = runner_.may_begin(record.name); !allowed)
-    return tl::make_unexpected(std::move(allowed).error());
+    return std::unexpected(std::move(allowed).error());
   auto& children = *wait.children;
   if (!children)
     return refuse(errc::handler_failed,
@@ -264,7 +264,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
                                            step_record record, bool is_due) {
   auto children = journal_.load_children(record.name);
   if (!children)
-    return tl::make_unexpected(attempt_failure(children.error(), wait.name));
+    return std::unexpected(attempt_failure(children.error(), wait.name));
   std::istringstream stored{record.result.value_or("")};
   stored.imbue(std::locale::classic());
   if (std::size_t count = 0; !(stored >> count) || count != children->size())
@@ -278,7 +278,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
         record.result = record.result.value_or("") + " " + std::to_string(at);
     end(record, step_state::timed_out);
     return commit_and([this, &wait, record, ended = std::move(*children)] {
-      return decode_children(journal_, wait, record, ended).map([] {
+      return decode_children(journal_, wait, record, ended).transform([] {
         return next_move{};
       });
     });
@@ -293,7 +293,7 @@ wait_move workflow_waits::collect_children(detail::operation& wait,
       record.due_at.reset();
     return park(std::move(record));
   }
-  return decode_children(journal_, wait, record, *children).map([&] {
+  return decode_children(journal_, wait, record, *children).transform([&] {
     if (record.state == step_state::waiting)
       end(record, step_state::done);
     return next_move{};

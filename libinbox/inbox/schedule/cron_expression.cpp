@@ -67,7 +67,7 @@ bool is_sixth_field(std::string_view word) {
          || read_cron_field(field_rules.back(), word).has_value();
 }
 
-tl::unexpected<failure> wrong(std::string_view text, const std::string& why) {
+std::unexpected<failure> wrong(std::string_view text, const std::string& why) {
   return refuse(errc::invalid_setting,
                 "\"" + to_printable(text, 80) + "\": " + why);
 }

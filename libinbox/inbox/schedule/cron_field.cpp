@@ -35,7 +35,7 @@ public:
                          && part.find_first_of("*-") > slash;
     // "mon/2" ends with Saturday, and does not reach the next Sunday.
     const auto open_end = rule_.most == sunday ? sunday - 1 : rule_.most;
-    return range(part.substr(0, slash)).map([&](const auto& between) {
+    return range(part.substr(0, slash)).transform([&](const auto& between) {
       const auto last = std::max(between.second, is_open ? open_end : 0U);
       for (auto v = between.first; v <= last; v += *step)
         to.values |= std::uint64_t{1} << v;
@@ -69,8 +69,8 @@ private:
     return n && *n >= rule_.least && *n <= rule_.most ? n : std::nullopt;
   }
 
-  tl::unexpected<failure> wrong(std::string_view part,
-                                const std::string& what) const {
+  std::unexpected<failure> wrong(std::string_view part,
+                                 const std::string& what) const {
     return refuse(
       errc::invalid_setting,
       "the " + std::string{rule_.name} + " \"" + to_printable(part, 40) + "\" "
@@ -88,7 +88,7 @@ expected<cron_field> read_cron_field(const cron_field_rule& rule,
   cron_field field{0, text.starts_with('*')};
   for (const auto part : split_at(text, ','))
     if (auto added = reader.add(part, field); !added)
-      return tl::make_unexpected(std::move(added.error()));
+      return std::unexpected(std::move(added.error()));
   return field;
 }
 

@@ -16,7 +16,7 @@ expected<configured_ingest> read_ingest(section& in, configuration& config) {
   in.read("skip_rejected", made.settings.skip_rejected);
   in.read("id_header", made.settings.id_header);
   if (auto read = in.finish(); !read)
-    return tl::make_unexpected(std::move(read.error()));
+    return std::unexpected(std::move(read.error()));
   if (made.from.empty())
     in.refuse("from", "from is missing; name the broker, as in from = "
                       "\"nats://localhost:4222\"");
@@ -35,7 +35,7 @@ expected<configured_ingest> read_ingest(section& in, configuration& config) {
               "the file does not describe the queue \"" + made.queue
                 + "\"; set queue to the one that gets the messages",
               errc::unknown_queue);
-  return in.finish().map([&made] { return std::move(made); });
+  return in.finish().transform([&made] { return std::move(made); });
 }
 
 } // namespace inbox::settings

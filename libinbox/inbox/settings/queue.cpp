@@ -112,13 +112,13 @@ std::string_view key_of(const failure& refused, const table_spec& spec,
 /// Checks the description, for which every key must have been readable.
 expected<table> describe(section& in, const table_spec& spec) {
   if (auto read = in.finish(); !read)
-    return tl::make_unexpected(std::move(read).error());
+    return std::unexpected(std::move(read).error());
   auto described = table::make(spec);
   if (described)
     return described;
   const auto& why = described.error();
   in.refuse(key_of(why, spec, in), why.message(), why.code());
-  return tl::make_unexpected(in.finish().error());
+  return std::unexpected(in.finish().error());
 }
 
 /// What a record needs beside its id, and what `keep` does.
@@ -188,7 +188,7 @@ expected<queue_settings> read_queue(section& in,
     in.refuse({}, named.error().message());
   auto described = describe(in, spec);
   if (!described)
-    return tl::make_unexpected(std::move(described).error());
+    return std::unexpected(std::move(described).error());
   if (in.has("lease") && described->kind() != form::lease)
     in.refuse("lease", "lease is set and no column of the table has the role "
                        "locked_until; remove lease or name the column");
@@ -202,7 +202,7 @@ expected<queue_settings> read_queue(section& in,
               checked.error().code());
   queue.transactional = false;
   if (auto read = in.finish(); !read)
-    return tl::make_unexpected(std::move(read).error());
+    return std::unexpected(std::move(read).error());
   return queue_settings{std::move(queue),   std::move(exec), all_columns,
                         std::move(spec),    in.where(),      long_running,
                         std::move(endpoint)};
@@ -229,11 +229,11 @@ expected<record_settings> read_outbox(section& in) {
     relay.timeout = timeout;
   auto described = describe(in, spec);
   if (!described)
-    return tl::make_unexpected(std::move(described).error());
+    return std::unexpected(std::move(described).error());
   check_records(in, *described);
   check_relay_keys(in, relay, *described);
   if (auto read = in.finish(); !read)
-    return tl::make_unexpected(std::move(read).error());
+    return std::unexpected(std::move(read).error());
   subscription queue{in.key(), std::move(*described), {}};
   queue.settings.on_decode_failure = unsent;
   queue.settings.timeout = timeout;

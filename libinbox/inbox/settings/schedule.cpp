@@ -80,7 +80,7 @@ expected<scheduled_rows> read_schedule(section& in, configuration& with) {
                 + "\", which the file does not describe; name the queue that "
                   "gets the jobs",
               errc::unknown_queue);
-  return in.finish().map([&made] { return std::move(made); });
+  return in.finish().transform([&made] { return std::move(made); });
 }
 
 } // namespace inbox::settings

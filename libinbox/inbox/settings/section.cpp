@@ -196,14 +196,14 @@ expected<void> section::finish() const {
   if (auto checked = check_keys(); !checked)
     return checked;
   if (fault_)
-    return tl::make_unexpected(*fault_);
+    return std::unexpected(*fault_);
   return {};
 }
 
 expected<void> section::check_keys() const {
   for (const auto& member : *members_)
     if (std::find(legal_.begin(), legal_.end(), member.key) == legal_.end())
-      return tl::make_unexpected(
+      return std::unexpected(
         fault_at(*file_, member.value.line,
                  named("unknown key \"" + member.key + "\"; "
                        + quoting_hint(name_, key_, member)

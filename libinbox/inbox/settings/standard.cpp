@@ -26,7 +26,7 @@ expected<queue_settings> read_standard_section(section& in) {
   const auto queue = standard_queue(in.key(), {}, name);
   if (!queue) {
     in.refuse("name", "name: " + queue.error().message(), queue.error().code());
-    return tl::make_unexpected(in.finish().error());
+    return std::unexpected(in.finish().error());
   }
   const queue_settings defaults{
     .queue = *queue,
@@ -46,7 +46,7 @@ std::optional<queue_settings> read_standard_table(section& root) {
   auto defaults = read_standard_section(*in);
   if (defaults)
     return std::move(*defaults);
-  root.take(tl::make_unexpected(std::move(defaults).error()));
+  root.take(std::unexpected(std::move(defaults).error()));
   return std::nullopt;
 }
 

@@ -5,7 +5,7 @@
 inbox::expected<inbox::settings::node>
 inbox::settings::parse_tree(std::string_view /*text*/, const std::string& file,
                             const environment_lookup& /*variables*/) {
-  return tl::make_unexpected(
+  return std::unexpected(
     fault_at(file, 0,
              "this build reads no configuration files; build libinbox with "
              "-DINBOX_TOML=ON"));
@@ -183,23 +183,23 @@ expected<node> parse_tree(std::string_view text, const std::string& file,
                           const environment_lookup& variables) {
   const auto decoded = detail::decode_text(text);
   if (const auto line = find_deep_key(decoded))
-    return tl::make_unexpected(
-      fault_at(file, *line,
-               "a key is nested deeper than the limit of "
-                 + std::to_string(max_key_dots) + " levels"));
+    return std::unexpected(fault_at(file, *line,
+                                    "a key is nested deeper than the limit of "
+                                      + std::to_string(max_key_dots)
+                                      + " levels"));
   const auto parsed = toml::parse(decoded, file);
   if (!parsed) {
     const auto& error = parsed.error();
     auto why = "not readable as TOML: " + std::string{error.description()};
     if (why.find("decimal integer: expected digit") != std::string::npos)
       why += "; a value with a unit needs quotes, as in \"30s\"";
-    return tl::make_unexpected(
+    return std::unexpected(
       fault_at(file, error.source().begin.line, std::move(why)));
   }
   tree_copier copier{file, variables};
   auto root = copier.copy(parsed.table());
   if (copier.fault())
-    return tl::make_unexpected(*copier.fault());
+    return std::unexpected(*copier.fault());
   return root;
 }
 

@@ -14,7 +14,7 @@ constexpr std::size_t most_groups = 16;
 new_rows written_groups::noting(new_rows rows) {
   return {rows.count,
           [this, at = std::move(rows.at)](std::size_t i, row_values& to) {
-            return at(i, to).map([&] { note(to); });
+            return at(i, to).transform([&] { note(to); });
           },
           rows.now, rows.debounces};
 }
@@ -60,7 +60,7 @@ std::set<std::string> payloads_for(const dialect& speaks,
 
 expected<announcement> announcement_of(const dialect& speaks, const table& of,
                                        const std::set<std::string>& groups) {
-  return speaks.channel(of).map([&](std::string channel) {
+  return speaks.channel(of).transform([&](std::string channel) {
     std::vector<value> values{std::move(channel)};
     for (const auto& payload : payloads_for(speaks, groups))
       values.emplace_back(payload);
@@ -72,7 +72,7 @@ expected<announcement> announcement_of(const dialect& speaks, const table& of,
 expected<void> announce(connection& on, const dialect& speaks, const table& of,
                         const std::set<std::string>& groups) {
   return announcement_of(speaks, of, groups).and_then([&](const auto& what) {
-    return on.execute(what.text, what.values).map([](const auto&) {});
+    return on.execute(what.text, what.values).transform([](const auto&) {});
   });
 }
 

@@ -11,7 +11,7 @@ std::string dialect::quote_table(const table_name& t) const {
 }
 
 expected<std::string> dialect::channel(const table& t) const {
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::declaration,
             "listen_notify is a Postgres setting; " + std::string{name()}
               + " has no notifications. Leave it out: queues are polled, and "
@@ -27,25 +27,25 @@ expected<request_key_statements> dialect::request_keys(const table&,
 
 expected<unique_row_statements>
 dialect::insert_unique(const table& t, std::span<const std::uint16_t>) const {
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::declaration, std::string{name()} + " does not support unique keys"}
-                               .on_table(t.name().qualified()));
+                           .on_table(t.name().qualified()));
 }
 
 expected<record_statements> dialect::records(const table& t) const {
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::declaration, std::string{name()} + " does not support outbox records"}
-                               .on_table(t.name().qualified()));
+                           .on_table(t.name().qualified()));
 }
 
 expected<mending_statements> dialect::mend(const mending& what) const {
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::declaration, std::string{name()} + " does not support changing jobs"}
-                               .in_subscription(what.of.name));
+                           .in_subscription(what.of.name));
 }
 
 expected<look_statements> dialect::look(const subscription& s) const {
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::declaration,
             std::string{name()} + " does not report the state of its jobs"}
       .in_subscription(s.name));

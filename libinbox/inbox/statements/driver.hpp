@@ -102,7 +102,7 @@ public:
   /// be sent with the next call, which then returns its error.
   virtual expected<void> execute_pipelined(std::string_view text,
                                            std::span<const value> values) {
-    return execute(text, values).map([](const execution&) {});
+    return execute(text, values).transform([](const execution&) {});
   }
 
   /// Whether claims can begin after `claim_order::after`. Any thread.
@@ -120,7 +120,7 @@ public:
   [[nodiscard]] virtual expected<void>
   read_pipelined(std::string_view text, std::span<const value> values,
                  const std::function<void(const execution&)>& on_result) {
-    return execute(text, values).map(on_result);
+    return execute(text, values).transform(on_result);
   }
 
   /// Like `execute`, for a query that is repeated many times a second. It may

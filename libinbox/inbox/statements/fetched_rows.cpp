@@ -33,7 +33,7 @@ public:
 
   expected<fetched_rows> run() {
     if (auto found = find_columns(); !found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     index();
     row_set::builder rows{names()};
     fetched_rows made;
@@ -125,7 +125,7 @@ private:
   std::unordered_map<std::string, place> places_;
 };
 
-tl::unexpected<failure> lacks(event what, const table_column& c) {
+std::unexpected<failure> lacks(event what, const table_column& c) {
   return refuse(errc::schema, "the custom " + std::string{to_string(what)}
                                 + " returns no column \"" + c.name + "\", the "
                                 + std::string{to_string(c.role)}

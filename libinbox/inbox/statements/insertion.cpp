@@ -92,7 +92,7 @@ expected<void> insertions::add(const new_rows& rows) {
   if (to_.has_custom(event::insert)) {
     auto written = detail::custom_insert(speaks_, to_);
     if (!written)
-      return tl::make_unexpected(std::move(written.error()));
+      return std::unexpected(std::move(written.error()));
     custom = std::make_shared<const statement>(std::move(*written));
   }
   for (std::size_t at = 0; at < rows.count; ++at) {
@@ -124,7 +124,7 @@ insertions::hand_over_custom(std::shared_ptr<const statement> insert) {
                     "use :unique_key; add it to the insert");
     auto made = speaks_.insert_unique(to_, told_.columns);
     if (!made)
-      return tl::make_unexpected(std::move(made.error()));
+      return std::unexpected(std::move(made.error()));
     unique_ = std::make_shared<const unique_row_statements>(std::move(*made));
   }
   row.unique = unique_;
@@ -203,7 +203,7 @@ expected<void> insertions::finish() {
 expected<void> insertions::hand_over(std::size_t rows) {
   auto insert = text(rows);
   if (!insert)
-    return tl::make_unexpected(std::move(insert.error()));
+    return std::unexpected(std::move(insert.error()));
   insertion made{std::move(*insert), {}, rows, nullptr, now_};
   auto& values = told_.values;
   if (rows == rows_) {
@@ -239,7 +239,7 @@ expected<void> insertions::hand_over_unique() {
   if (!unique_) {
     auto made = speaks_.insert_unique(to_, columns_);
     if (!made)
-      return tl::make_unexpected(std::move(made.error()));
+      return std::unexpected(std::move(made.error()));
     unique_ = std::make_shared<const unique_row_statements>(std::move(*made));
   }
   insertion row{
@@ -254,7 +254,7 @@ expected<std::shared_ptr<const statement>> insertions::text(std::size_t rows) {
   auto& kept = texts_[step_within(rows)];
   if (kept)
     return kept;
-  return speaks_.insert(to_, columns_, rows).map([&kept](statement made) {
+  return speaks_.insert(to_, columns_, rows).transform([&kept](statement made) {
     kept = std::make_shared<const statement>(std::move(made));
     return kept;
   });
@@ -267,7 +267,7 @@ insertions_of(const dialect& speaks, const table& to, const new_rows& rows) {
                         all.push_back(std::move(made));
                         return expected<void>{};
                       }};
-  return gathered.add(rows).map([&all] { return std::move(all); });
+  return gathered.add(rows).transform([&all] { return std::move(all); });
 }
 
 expected<std::vector<row_id>> run(const insertion& what,
@@ -277,13 +277,13 @@ expected<std::vector<row_id>> run(const insertion& what,
       return run(part_of(what, first, count), by);
     });
   if (what.unique)
-    return add_unique(what, by).map(
+    return add_unique(what, by).transform(
       [](row_id id) { return std::vector{std::move(id)}; });
   return by(what.insert, what.values)
     .and_then([&](std::vector<value> answer) {
       return ids_of(std::move(answer), what.rows);
     })
-    .map([](std::vector<value> ids) {
+    .transform([](std::vector<value> ids) {
       return std::vector<row_id>(std::move_iterator{ids.begin()},
                                  std::move_iterator{ids.end()});
     });
@@ -297,10 +297,11 @@ expected<std::vector<row_id>> insert_all(const dialect& speaks, const table& to,
   const auto keep = [&all](std::vector<row_id> ids) {
     std::ranges::move(ids, std::back_inserter(all));
   };
-  insertions gathered{
-    speaks, to, [&](const insertion& made) { return run(made, by).map(keep); }};
+  insertions gathered{speaks, to, [&](const insertion& made) {
+                        return run(made, by).transform(keep);
+                      }};
   written_groups groups{to};
-  return gathered.add(groups.noting(rows)).map([&] {
+  return gathered.add(groups.noting(rows)).transform([&] {
     expected_jobs().notify({.to = to.name(), .groups = groups.all()});
     return std::move(all);
   });
@@ -344,7 +345,7 @@ expected<std::vector<value>> ids_of(std::vector<value> answer,
 
 expected<std::vector<row_id>> run(connection& on, const insertion& what) {
   return run(what, [&on](const auto& s, std::span<const value> values) {
-    return on.execute(s->text, values).map([](const execution& done) {
+    return on.execute(s->text, values).transform([](const execution& done) {
       return first_values(*done.rows);
     });
   });

@@ -51,9 +51,8 @@ bool takes_turns(const subscription& queue) noexcept {
 }
 
 expected<bool> has_turn_index(connection& link, const turn_statements& turns) {
-  return link.execute(turns.index.find, {}).map([](const execution& found) {
-    return found.rows->size() > 0;
-  });
+  return link.execute(turns.index.find, {})
+    .transform([](const execution& found) { return found.rows->size() > 0; });
 }
 
 } // namespace inbox

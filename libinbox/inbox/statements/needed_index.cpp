@@ -86,7 +86,7 @@ expected<std::optional<bool>> finds_suitable_index(connection& link,
                                                    const needed_index& index) {
   if (index.find.empty())
     return std::nullopt;
-  return link.execute(index.find, {}).map([](const execution& found) {
+  return link.execute(index.find, {}).transform([](const execution& found) {
     return std::optional{found.rows->size() > 0
                          && found.rows->at(0, 0).as_integer() != 0};
   });
@@ -137,10 +137,10 @@ expected<index_state> read_index_state(connection& link,
   using enum index_state::kind;
   const auto listed = link.execute(list, {});
   if (!listed)
-    return tl::make_unexpected(listed.error());
+    return std::unexpected(listed.error());
   const auto suits = finds_suitable_index(link, index);
   if (!suits)
-    return tl::make_unexpected(suits.error());
+    return std::unexpected(suits.error());
   std::vector<listed_index> indexes;
   for (std::size_t at = 0; at < listed->rows->size(); ++at)
     indexes.emplace_back(*listed->rows, at);

@@ -36,7 +36,7 @@ public:
       return refuse(errc::invalid_setting,
                     "replacing or throttling a job takes several statements; "
                     "keep the duplicate, or call enqueue");
-    return copy(row).map([&] {
+    return copy(row).transform([&] {
       if (row.unique && !target_.has_custom(event::insert))
         result_.text += keep_duplicate_clause();
       if (traits_of(sql_).has_statement_variables)
@@ -104,7 +104,7 @@ private:
                             bool is_cast) {
     const auto& column = target_.columns()[row.insert->params[index].column];
     return to_text_parameter(sql_, target_, column, row.values[index].view())
-      .map([&](text_parameter parameter) {
+      .transform([&](text_parameter parameter) {
         result_.text += is_cast ? "(" : "";
         bind(std::move(parameter));
         result_.text += is_cast ? ")" : "";
@@ -181,7 +181,7 @@ private:
 expected<const dialect*> sql_dialect_of(const sql_format& format) {
   const auto& database = format.database.to;
   if (!database)
-    return tl::make_unexpected(database.error());
+    return std::unexpected(database.error());
   if (!*database || (*database)->messages())
     return refuse(errc::invalid_setting,
                   "the sql_format names no SQL database; give it a pool for "
@@ -197,7 +197,7 @@ expected<sql_statement> detail::statement_for_row(const sql_format& format,
                                                   insert_options options) {
   const auto found = sql_dialect_of(format);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto& sql = **found;
   client_insert insert{sql, target, format.placeholders};
   written_groups groups{target};
@@ -211,11 +211,11 @@ expected<sql_statement> detail::statement_for_row(const sql_format& format,
                    });
   if (written && options.notify && traits_of(sql).has_notifications)
     written = announcement_of(sql, target, groups.all())
-                .map([&](const auto& notification) {
+                .transform([&](const auto& notification) {
                   insert.notify(notification);
                 });
   if (!written)
-    return tl::make_unexpected(of_insert(std::move(written).error(), target));
+    return std::unexpected(of_insert(std::move(written).error(), target));
   expected_jobs().notify({.to = target.name(), .groups = groups.all()});
   return insert.finish();
 }
@@ -227,7 +227,7 @@ expected<sql_statement> insert_statement(const sql_format& format,
   return detail::statement_for_row(format, queue.description,
                                    rows_of(queue, {&row, 1}, host_now()),
                                    options)
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 } // namespace inbox

@@ -23,7 +23,7 @@ bool is_bindable_text(std::string_view bytes) {
   return bytes.find('\0') == std::string_view::npos && is_utf8(bytes);
 }
 
-tl::unexpected<failure> binary_in_text_column(const table_column& column) {
+std::unexpected<failure> binary_in_text_column(const table_column& column) {
   return refuse(errc::wrong_type,
                 "the value for the text column \"" + column.name
                   + "\" is not UTF-8, or has a zero byte; encode it, or use a "

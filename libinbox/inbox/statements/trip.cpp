@@ -18,7 +18,7 @@ trip_result all_failed(const trip& request, const failure& why) {
   for (const auto& s : request.read_backs)
     result.read_backs.push_back({s.delivery, looked, why, {}});
   if (request.claim)
-    result.claim = tl::make_unexpected(why);
+    result.claim = std::unexpected(why);
   if (why.is_session_lost())
     result.session_lost = why;
   return result;

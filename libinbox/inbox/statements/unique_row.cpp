@@ -30,7 +30,7 @@ public:
                           : add_or_replace(refused))
         return std::move(*answer);
     if (refused) // by something else than the key
-      return tl::make_unexpected(*refused);
+      return std::unexpected(*refused);
     return refuse(errc::conflict, "other jobs with this unique key kept being "
                                   "added and removed; add it again");
   }
@@ -40,11 +40,11 @@ private:
   std::optional<expected<row_id>> add(std::optional<failure>& refused) const {
     auto added = by_(row_.insert, row_.values);
     if (added && !added->empty())
-      return ids_of(std::move(*added), 1).map([](std::vector<value> ids) {
+      return ids_of(std::move(*added), 1).transform([](std::vector<value> ids) {
         return row_id{std::move(ids.front())};
       });
     if (!added && added.error().code() != errc::constraint)
-      return tl::make_unexpected(std::move(added.error()));
+      return std::unexpected(std::move(added.error()));
     if (!added)
       refused = std::move(added.error());
     return std::nullopt;
@@ -59,14 +59,14 @@ private:
       if (auto answer = replace(**holder))
         return answer;
     if (!holder)
-      return tl::make_unexpected(holder.error());
+      return std::unexpected(holder.error());
     if (auto added = add(refused))
       return added;
     holder = ask(row_.unique->find);
     if (holder && !*holder)
       holder = ask(row_.unique->find_any);
     if (!holder)
-      return tl::make_unexpected(refused.value_or(holder.error()));
+      return std::unexpected(refused.value_or(holder.error()));
     return *holder ? replace(**holder) : std::nullopt;
   }
 
@@ -74,7 +74,8 @@ private:
   std::optional<expected<row_id>> replace(const value& id) const {
     const auto& sql = row_.unique->debounce;
     const auto locked = ask(sql.lock, id).and_then([&](auto found) -> found_id {
-      return found ? check_queue(id).map([&found] { return found; }) : found;
+      return found ? check_queue(id).transform([&found] { return found; })
+                   : found;
     });
     if (locked && !*locked)
       return std::nullopt;
@@ -101,7 +102,7 @@ private:
       .and_then([&](const auto& keeps_due_time) {
         return ask(keeps_due_time ? sql.throttle : sql.replace, id);
       })
-      .map([&id](const auto&) {
+      .transform([&id](const auto&) {
         return row_id{id, row_id::fate::replaced};
       });
   }
@@ -114,7 +115,7 @@ private:
       return meet(**holder);
     // A producer that may not read the table can still add a free key.
     if (!holder && holder.error().code() != errc::statement)
-      return tl::make_unexpected(holder.error());
+      return std::unexpected(holder.error());
     for (int tries = 0; tries < most_tries; ++tries) {
       if (auto added = add(refused))
         return added;
@@ -123,7 +124,7 @@ private:
         return meet(**there);
       // Where a refusal ends the transaction, it says more than what follows.
       if (!there)
-        return tl::make_unexpected(refused.value_or(there.error()));
+        return std::unexpected(refused.value_or(there.error()));
     }
     return find_finished(refused);
   }
@@ -143,11 +144,11 @@ private:
   find_finished(const std::optional<failure>& refused) const {
     const auto there = ask(row_.unique->find_any);
     if (there && *there)
-      return check_queue(**there).map([&there] {
+      return check_queue(**there).transform([&there] {
         return row_id{**there, row_id::fate::kept};
       });
     if (!there)
-      return tl::make_unexpected(refused.value_or(there.error()));
+      return std::unexpected(refused.value_or(there.error()));
     return std::nullopt;
   }
 
@@ -171,7 +172,7 @@ private:
   expected<void> check_queue(const value& id) const {
     const auto other = find_in_other_queue(id);
     if (!other || !*other)
-      return other.map([](const auto&) {});
+      return other.transform([](const auto&) {});
     return refuse(
       errc::constraint,
       "job " + id.view().to_display()
@@ -182,15 +183,15 @@ private:
   /// What becomes of the row that has the key.
   expected<row_id> meet(const value& id) const {
     if (const auto ours = check_queue(id); !ours)
-      return tl::make_unexpected(ours.error());
+      return std::unexpected(ours.error());
     if (!row_.unique->hold)
       return row_id{id, row_id::fate::kept};
     const auto held = ask(*row_.unique->hold, id);
     if (!held)
-      return tl::make_unexpected(held.error());
+      return std::unexpected(held.error());
     if (!*held)
       return row_id{id, row_id::fate::kept};
-    return ask(row_.unique->rewrite, id).map([&id](const auto&) {
+    return ask(row_.unique->rewrite, id).transform([&id](const auto&) {
       return row_id{id, row_id::fate::replaced};
     });
   }
@@ -201,10 +202,11 @@ private:
 
   found_id ask_with(const statement& what,
                     const std::vector<value>& values) const {
-    return by_({row_.unique, &what}, values).map([](std::vector<value> answer) {
-      return answer.empty() ? std::nullopt
-                            : std::optional{std::move(answer.front())};
-    });
+    return by_({row_.unique, &what}, values)
+      .transform([](std::vector<value> answer) {
+        return answer.empty() ? std::nullopt
+                              : std::optional{std::move(answer.front())};
+      });
   }
 
   std::vector<value> values_for(const statement& what, const value& id) const {

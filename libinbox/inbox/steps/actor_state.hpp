@@ -17,12 +17,13 @@ expected<State> state(admin& reader, const job_queue<State>& queue,
     .and_then([](const std::string& payload) -> expected<State> {
       try {
         if constexpr (std::is_same_v<State, std::string>)
-          return expected<State>{tl::in_place, payload};
+          return expected<State>{std::in_place, payload};
         else
           return expected<State>{
-            tl::in_place, nlohmann::json::parse(payload).template get<State>()};
+            std::in_place,
+            nlohmann::json::parse(payload).template get<State>()};
       } catch (...) {
-        return tl::make_unexpected(detail::exception_failure(
+        return std::unexpected(detail::exception_failure(
           errc::undecodable, "the actor's state does not decode: "));
       }
     });

@@ -45,7 +45,7 @@ expected<Reply> decode_reply([[maybe_unused]] const std::string& json) {
     else
       return stored_value<Reply>::read(nlohmann::json::parse(json));
   } catch (...) {
-    return tl::make_unexpected(
+    return std::unexpected(
       exception_failure(errc::undecodable,
                         "the request has run, but its reply cannot be read: "));
   }
@@ -91,7 +91,7 @@ expected<Reply> ask(Target& target, const job_queue<Job>& queue, by_key actor,
     if (options.start)
       request.start = detail::to_payload(*options.start);
   } catch (...) {
-    return tl::make_unexpected(detail::exception_failure(
+    return std::unexpected(detail::exception_failure(
       errc::wrong_type, "the request cannot be written as JSON: "));
   }
   return queue.to_subscription()

@@ -158,7 +158,7 @@ public:
                                                       steps& recorder) const {
     auto read = input_of<input>::read(job);
     if (!read)
-      return tl::make_unexpected(std::move(read).error());
+      return std::unexpected(std::move(read).error());
     return std::unique_ptr<workflow_call>{
       new typed_workflow_call<input, result>(*function_, std::move(*read),
                                              recorder)};

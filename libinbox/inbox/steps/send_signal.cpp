@@ -39,7 +39,7 @@ signal_target<detail::statement_target>::send(detail::statement_target& target,
                                               const subscription& queue,
                                               const job_signal& signal) {
   return signal_statement(target.format, queue, signal)
-    .map([&target](sql_statement statement) {
+    .transform([&target](sql_statement statement) {
       target.statement = std::move(statement);
       return signal_result::stored;
     });

@@ -75,7 +75,7 @@ expected<signal_result> send_to(Target& target, const job_queue<Job>& queue,
   try {
     describe(signal);
   } catch (...) {
-    return tl::make_unexpected(exception_failure(
+    return std::unexpected(exception_failure(
       errc::wrong_type, "the signal cannot be written as JSON: "));
   }
   return queue.to_subscription().and_then([&](const subscription& described) {
@@ -94,7 +94,7 @@ struct statement_target {
 
   expected<sql_statement> take(const expected<signal_result>& written) {
     if (!written)
-      return tl::make_unexpected(written.error());
+      return std::unexpected(written.error());
     return std::move(statement);
   }
 };
@@ -208,7 +208,7 @@ struct signal_target<transaction<Db>> {
                                       const job_signal& signal) {
     auto sent = signal;
     sent.notify |= lent.lent().announces;
-    return send_signal(*lent, queue, sent).map([&](signal_result result) {
+    return send_signal(*lent, queue, sent).transform([&](signal_result result) {
       lent.lent().note({.to = queue.description.name(),
                         .groups = detail::groups_to_wake(queue, signal)});
       return result;

@@ -196,7 +196,7 @@ public:
     const auto collected = queue.enqueue_many(added, jobs, options);
     return detail::children_operation<T>{
       *this, std::move(name),
-      collected.map([&added](const auto&) { return std::move(*added); }),
+      collected.transform([&added](const auto&) { return std::move(*added); }),
       timeout};
   }
 
@@ -281,7 +281,7 @@ private:
   await_reply(std::string name, expected<subscription> actors,
               expected<job_signal> request, duration timeout) {
     if (!request)
-      co_return tl::make_unexpected(request.error());
+      co_return std::unexpected(request.error());
     const auto send = std::bind_front(&steps::add_request, this,
                                       std::cref(*actors), std::cref(*request));
     const std::function<std::string()> function{send};

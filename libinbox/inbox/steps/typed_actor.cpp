@@ -58,9 +58,9 @@ detail::actor_message(const expected<subscription>& actors,
                       std::string_view key,
                       const std::function<nlohmann::json()>& write) {
   if (!actors)
-    return tl::make_unexpected(actors.error());
+    return std::unexpected(actors.error());
   try {
-    return checked_actor_key(*actors, key).map([&](std::string whole) {
+    return checked_actor_key(*actors, key).transform([&](std::string whole) {
       return job_signal{.job = {},
                         .name = store::actor_topic,
                         .json = write().dump(),
@@ -69,7 +69,7 @@ detail::actor_message(const expected<subscription>& actors,
                         .start = store::initial_state};
     });
   } catch (...) {
-    return tl::make_unexpected(exception_failure(
+    return std::unexpected(exception_failure(
       errc::wrong_type, "the message cannot be written as JSON: "));
   }
 }

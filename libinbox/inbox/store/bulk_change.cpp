@@ -22,7 +22,7 @@ expected<void> leave_row(const executor& tables, const value& id,
                          const failure& why, change_result& result) {
   constexpr std::size_t most_listed = 10'000;
   if (!concerns_rows(tables, why))
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   ++result.kept;
   if (!result.why)
     result.why = why;
@@ -74,11 +74,11 @@ expected<change_result> change_together(const executor& tables,
         done = change(*id, counted);
       return done;
     };
-    return transact(tables.database, change_all).map([&] {
+    return transact(tables.database, change_all).transform([&] {
       add_committed(counted, result);
     });
   };
-  return change_all_or_each(tables, ids, commit, result).map([&result] {
+  return change_all_or_each(tables, ids, commit, result).transform([&result] {
     return std::move(result);
   });
 }

@@ -37,7 +37,7 @@ std::vector<control_reader::result> control_reader::read_all(connection& on,
   const auto is_located = locate(on, now);
   if (!is_located)
     return {queue_tables_.size(),
-            result{.rows = tl::make_unexpected(is_located.error()),
+            result{.rows = std::unexpected(is_located.error()),
                    .is_refused = is_located.error().code() == errc::statement}};
   const auto stored = read_tables(on, now, *is_located);
   std::vector<result> results;
@@ -54,7 +54,7 @@ expected<bool> control_reader::locate(connection& on, instant now) {
   for (const auto& name : queue_tables_) {
     auto scope = control_scope::find(on, sql_, name);
     if (!scope)
-      return tl::make_unexpected(scope.error());
+      return std::unexpected(scope.error());
     scopes.push_back(std::move(*scope));
   }
   scopes_ = std::move(scopes);
@@ -66,7 +66,7 @@ expected<bool> control_reader::has_new_table(connection& on) const {
   for (const auto& query : awaited_lookups(scopes_))
     if (const auto found = on.execute(query, {});
         !found || found->rows->size() > 0)
-      return found.map([](const execution&) { return true; });
+      return found.transform([](const execution&) { return true; });
   return false;
 }
 
@@ -76,7 +76,7 @@ control_reader::read_tables(connection& on, instant now, bool is_located) {
     refusals_, [now](const auto& each) { return now >= each.second.retry_at; });
   stored_rows all;
   for (const auto& [key, refused] : refusals_)
-    all.emplace(key, tl::make_unexpected(refused.why));
+    all.emplace(key, std::unexpected(refused.why));
   for (const auto& scope : scopes_)
     for (const auto& table : scope.tables()) {
       const auto key = table.steering_lookup();

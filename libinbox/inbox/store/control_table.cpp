@@ -58,7 +58,7 @@ control_table::read(connection& on, std::string_view kind) const {
         : tables.rows(
           "SELECT kind, name, value FROM {inbox_control} WHERE kind = ?",
           {kind});
-  return found.map([](const std::vector<row>& rows) {
+  return found.transform([](const std::vector<row>& rows) {
     std::vector<control_line> lines;
     for (const auto& one : rows)
       lines.push_back({.kind = store::text_at(one, 0),
@@ -70,16 +70,17 @@ control_table::read(connection& on, std::string_view kind) const {
 
 expected<bool> control_table::has(connection& on,
                                   const control_line& line) const {
-  return read(on, line.kind).map([&](const std::vector<control_line>& all) {
-    return std::ranges::count(all, line.name, &control_line::name) > 0;
-  });
+  return read(on, line.kind)
+    .transform([&](const std::vector<control_line>& all) {
+      return std::ranges::count(all, line.name, &control_line::name) > 0;
+    });
 }
 
 expected<bool> control_table::add(connection& on,
                                   const control_line& line) const {
   // First, so that the server's log has no errors of ours.
   if (auto there = has(on, line); !there || *there)
-    return there.map([](bool) { return false; });
+    return there.transform([](bool) { return false; });
   const auto added = store::executor{on, speaks_, there_}.execute(
     "INSERT INTO {inbox_control} (kind, name, value) VALUES (?, ?, ?)",
     {line.kind, line.name, line.value});
@@ -88,7 +89,7 @@ expected<bool> control_table::add(connection& on,
   // Databases refuse a second line by words of their own, so look.
   if (has(on, line).value_or(false))
     return false;
-  return tl::make_unexpected(added.error());
+  return std::unexpected(added.error());
 }
 
 expected<bool> control_table::change(connection& on, const control_line& to,

@@ -41,7 +41,7 @@ const stored_column* source_of(const mending& what, column_role role,
   return find_named(here, same ? same->name : name);
 }
 
-tl::unexpected<failure> unfilled(const mending& what, const stored_column& c) {
+std::unexpected<failure> unfilled(const mending& what, const stored_column& c) {
   const auto to = what.to->description.name().qualified();
   return refuse(errc::schema,
                 "column \"" + c.name + "\" of " + to
@@ -73,11 +73,11 @@ expected<std::vector<std::string>> lost_of(const mending& what,
 expected<std::vector<std::string>> copy_columns(connection& on, mending& what) {
   const auto here = on.examine(what.of, what.from());
   if (!here)
-    return tl::make_unexpected(here.error());
+    return std::unexpected(here.error());
   const auto& to = what.to->description;
   const auto there = on.examine(*what.to, to.name());
   if (!there)
-    return tl::make_unexpected(there.error());
+    return std::unexpected(there.error());
   for (const auto& c : there->columns) {
     const auto role = role_in(to, c.name);
     if (begins_anew(what, role, c))

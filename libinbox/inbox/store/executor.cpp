@@ -129,7 +129,7 @@ expected<void> executor::execute(std::string_view text,
 
 expected<std::vector<row>> executor::rows(std::string_view text,
                                           arguments values) const {
-  return run(text, values).map([](const execution& found) {
+  return run(text, values).transform([](const execution& found) {
     std::vector<row> all;
     for (std::size_t at = 0; at < found.rows->size(); ++at)
       all.emplace_back(found.rows, at);
@@ -139,21 +139,21 @@ expected<std::vector<row>> executor::rows(std::string_view text,
 
 expected<std::vector<value>> executor::column(std::string_view text,
                                               arguments values) const {
-  return run(text, values).map([](const execution& found) {
+  return run(text, values).transform([](const execution& found) {
     return first_values(*found.rows);
   });
 }
 
 expected<std::string> executor::first_text(std::string_view text,
                                            arguments values) const {
-  return rows(text, values).map([](const std::vector<row>& found) {
+  return rows(text, values).transform([](const std::vector<row>& found) {
     return found.empty() ? "" : text_at(found.front(), 0);
   });
 }
 
 expected<std::uint64_t> executor::count(std::string_view text,
                                         arguments values) const {
-  return run(text, values).map([](const execution& found) {
+  return run(text, values).transform([](const execution& found) {
     return static_cast<std::uint64_t>(
       found.rows->at(0, 0).as_integer().value_or(0));
   });
@@ -170,7 +170,7 @@ expected<void> executor::read(std::string_view text, arguments values,
 }
 
 expected<bool> executor::any(std::string_view text, arguments values) const {
-  return run(text, values).map([&text](const execution& done) {
+  return run(text, values).transform([&text](const execution& done) {
     return text.starts_with("SELECT") ? done.rows->size() > 0
                                       : done.affected > 0;
   });
@@ -199,7 +199,7 @@ expected<bool> executor::exists(std::string_view table) const {
   const auto lookup = sql.table_lookup(own_table(*of.name, table));
   if (lookup.empty())
     return false;
-  return database.execute(lookup, {}).map([](const execution& found) {
+  return database.execute(lookup, {}).transform([](const execution& found) {
     return found.rows->size() > 0;
   });
 }
@@ -213,11 +213,11 @@ expected<void> executor::create(std::string_view table,
                     + std::string{sql.name()} + " has no tables");
   // Creating takes a privilege that a service need not have.
   if (const auto found = exists(table); !found || *found)
-    return found.map([](bool) {});
+    return found.transform([](bool) {});
   const auto made = database.execute(ddl, {});
   if (made || exists(table).value_or(false)) // another process was faster
     return {};
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{made.error().code(),
             made.error().message()
               + "; if the table exists, run inboxctl doctor for the missing "
@@ -231,7 +231,7 @@ expected<void> execute_all(connection& database,
                            std::span<const std::string> statements) {
   for (const auto& text : statements)
     if (const auto done = database.execute(text, {}); !done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   return {};
 }
 

@@ -143,7 +143,7 @@ auto query_through(const Lender& lend, Query query) {
   const auto run = [&](const executor& tables) -> expected<void> {
     result = query(tables);
     if (!result)
-      return tl::make_unexpected(result.error());
+      return std::unexpected(result.error());
     return {};
   };
   return lend(run).and_then([&result] { return std::move(result); });
@@ -155,7 +155,7 @@ template <class T>
 expected<T> end_transaction(connection& database, expected<T> done) {
   if (done)
     if (auto committed = database.commit(); !committed)
-      done = tl::make_unexpected(std::move(committed.error()));
+      done = std::unexpected(std::move(committed.error()));
   if (!done)
     database.roll_back();
   return done;

@@ -49,11 +49,11 @@ expected<std::vector<row>> run_for_keys(const executor& tables,
   std::vector<row> all;
   const auto run = [&](std::span<const value> some) {
     return tables.rows(text, {any_key_of(keys, some)})
-      .map([&all](const std::vector<row>& found) {
+      .transform([&all](const std::vector<row>& found) {
         all.insert(all.end(), found.begin(), found.end());
       });
   };
-  return in_row_chunks(keys.values, key_width(keys), run).map([&all] {
+  return in_row_chunks(keys.values, key_width(keys), run).transform([&all] {
     return std::move(all);
   });
 }
@@ -99,7 +99,7 @@ expected<void> delete_matching(const executor& tables, const key_match& keys) {
                     "DELETE /*!80000 "
                     + keys.table + " */ FROM " + keys.table
                     + " /*!80000 FORCE INDEX (PRIMARY) */";
-  return run_for_keys(tables, head, keys).map([](const auto&) {});
+  return run_for_keys(tables, head, keys).transform([](const auto&) {});
 }
 
 } // namespace inbox::store

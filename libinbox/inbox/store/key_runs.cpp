@@ -122,11 +122,12 @@ expected<std::vector<row>> select_runs(const executor& tables,
                                        const run_query& query) {
   std::vector<row> all;
   const auto select = [&](const sql::fragment& statement) {
-    return tables.rows("?", {statement}).map([&all](std::vector<row> found) {
-      std::ranges::move(found, std::back_inserter(all));
-    });
+    return tables.rows("?", {statement})
+      .transform([&all](std::vector<row> found) {
+        std::ranges::move(found, std::back_inserter(all));
+      });
   };
-  return for_each_statement(tables, query, select).map([&all] {
+  return for_each_statement(tables, query, select).transform([&all] {
     return std::move(all);
   });
 }

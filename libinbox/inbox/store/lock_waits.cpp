@@ -22,9 +22,9 @@ in_savepoint(connection& database,
   if (!done
       && (done.error().code() == errc::conflict
           || !database.execute("ROLLBACK TO SAVEPOINT inbox_part", {})))
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   return database.execute("RELEASE SAVEPOINT inbox_part", {})
-    .map([&done](const execution&) {
+    .transform([&done](const execution&) {
       return done ? std::nullopt : std::optional{done.error()};
     });
 }
@@ -34,7 +34,7 @@ write_optional(connection& database,
                const std::function<expected<void>()>& work) {
   auto undone = in_savepoint(database, work);
   if (undone && *undone && (*undone)->is_retryable())
-    return tl::make_unexpected(std::move(**undone));
+    return std::unexpected(std::move(**undone));
   return undone;
 }
 
@@ -66,7 +66,7 @@ expected<bool> lock_briefly(const executor& tables,
   };
   const auto is_won = [](const std::optional<failure>& why) { return !why; };
   if (tables.sql.name() != "postgres")
-    return in_savepoint(tables.database, lock).map(is_won);
+    return in_savepoint(tables.database, lock).transform(is_won);
   return tables.rows("SELECT current_setting('lock_timeout')")
     .and_then([&](const std::vector<row>& before) {
       const auto wait_for = [&tables](const std::string& time) {
@@ -78,7 +78,7 @@ expected<bool> lock_briefly(const executor& tables,
           [&] { return wait_for(text_at(before.front(), 0)); });
       });
     })
-    .map(is_won);
+    .transform(is_won);
 }
 
 expected<void> wait_for_table(const executor& tables,

@@ -76,11 +76,11 @@ expected<mended> mend(connection& on, const dialect& speaks, mending what,
       return how.dry_run && !counts_mail && !finds_actors ? rows.count()
                                                           : rows.all();
     })
-    .map([&](mended done) {
+    .transform([&](mended done) {
       done.lost = std::move(*lost);
       return done;
     })
-    .map_error([&](failure why) {
+    .transform_error([&](failure why) {
       return std::move(why)
         .in_subscription(what.of.name)
         .on_table(what.of.description.name().qualified())

@@ -37,7 +37,7 @@ mender::mender(connection& on, const dialect& sql, const mending_statements& by,
 }
 
 expected<mended> mender::count() {
-  return run(by_.count, {}).map([this](const execution& found) {
+  return run(by_.count, {}).transform([this](const execution& found) {
     sum_.rows = static_cast<std::uint64_t>(
       found.rows->at(0, 0).as_integer().value_or(0));
     return std::move(sum_);
@@ -138,14 +138,14 @@ expected<mended> mender::named(ids rows) {
 expected<void> mender::change_apart(ids rows, const failure& why) {
   constexpr std::size_t most_changed_singly = 16;
   if (rows.empty() || !store::concerns_rows({on_, sql_, what_.of}, why))
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
   if (rows.size() > most_changed_singly && why.is_refusal())
     return change_part(rows.first(rows.size() / 2)).and_then([&] {
       return change_part(rows.subspan(rows.size() / 2));
     });
   for (const auto& id : rows)
     if (auto done = alone(id); !done)
-      return tl::make_unexpected(std::move(done.error()));
+      return std::unexpected(std::move(done.error()));
   return {};
 }
 
@@ -161,7 +161,7 @@ expected<bool> mender::alone(const value& id) {
   auto done = change_found(by_.one, {&id, 1}, found);
   if (!done && !found.empty())
     done = store::leave_row({on_, sql_, what_.of}, id, done.error(), sum_);
-  return done.map([&found] { return !found.empty(); });
+  return done.transform([&found] { return !found.empty(); });
 }
 
 expected<void> mender::change_found(const statement& find, ids by,
@@ -186,7 +186,7 @@ expected<void> mender::change_found(const statement& find, ids by,
       });
   };
   const store::lock_wait_limit limit{on_, lock_wait_};
-  return store::transact(on_, change).map([&] {
+  return store::transact(on_, change).transform([&] {
     store::add_committed(counted, sum_);
   });
 }
@@ -200,7 +200,8 @@ expected<void> mender::count_rows(std::vector<value>& rows,
     leaving_jobs links{on_, sql_, what_};
     return links.read(rows)
       .and_then([&links] { return links.count_unread(); })
-      .map([&](std::uint64_t unread) { counted.unread_messages += unread; });
+      .transform(
+        [&](std::uint64_t unread) { counted.unread_messages += unread; });
   });
 }
 
@@ -211,7 +212,7 @@ expected<void> mender::sort_out_actors(std::vector<value>& rows,
     return {};
   const bool are_kept = how_.actors == for_actors::keep;
   return store::find_actors({on_, sql_, what_.of}, rows)
-    .map([&](store::actor_keys actors) {
+    .transform([&](store::actor_keys actors) {
       std::erase_if(actors, [this](const auto& actor) { // It returns home.
         return what_.to && !what_.changes_table()
                && store::is_actor_key(*what_.to, actor.second);
@@ -258,7 +259,7 @@ expected<std::uint64_t> mender::write(const std::vector<statement>& texts,
   for (const auto& text : texts) {
     const auto done = run(text, rows);
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
     if (changed.value_or(done->affected) != done->affected)
       return refuse(errc::conflict, "the rows changed while they were moved");
     changed = done->affected;
@@ -270,10 +271,10 @@ expected<execution> mender::run(const statement& what, ids rows) {
   return execute(on_, what, bound_, rows, now_);
 }
 
-tl::unexpected<failure> mender::ended(failure why) const {
+std::unexpected<failure> mender::ended(failure why) const {
   if (sum_.rows == 0)
-    return tl::make_unexpected(std::move(why));
-  return tl::make_unexpected(
+    return std::unexpected(std::move(why));
+  return std::unexpected(
     failure{why.code(), "after " + std::to_string(sum_.rows)
                           + " rows were changed: " + why.message()}
       .with_native(why.native()));

@@ -48,7 +48,7 @@ private:
   expected<std::uint64_t> change(ids rows);
   expected<std::uint64_t> write(const std::vector<statement>& texts, ids rows);
   expected<execution> run(const statement& what, ids rows);
-  tl::unexpected<failure> ended(failure why) const;
+  std::unexpected<failure> ended(failure why) const;
 
   connection& on_;
   const dialect& sql_;

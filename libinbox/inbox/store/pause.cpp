@@ -19,14 +19,14 @@ expected<bool> pause(connection& on, const dialect& speaks,
                      time_point now) {
   auto scope = control_scope::find(on, speaks, queue.description.name());
   if (!scope)
-    return tl::make_unexpected(scope.error());
+    return std::unexpected(scope.error());
   return scope->create_home(on)
     .and_then([&] { return scope->read(on); })
     .and_then([&](const control_scope::lines& before) {
       return scope
         ->add(on, {std::string{pauses}, control_table::name_of(queue),
                    signed_by(by, now)})
-        .map(
+        .transform(
           [&](bool is_new) { return is_new && !paused_since(before, queue); });
     });
 }
@@ -35,16 +35,16 @@ expected<bool> resume(connection& on, const dialect& speaks,
                       const subscription& queue) {
   auto scope = control_scope::find(on, speaks, queue.description.name());
   if (!scope)
-    return tl::make_unexpected(scope.error());
+    return std::unexpected(scope.error());
   const auto before = scope->read(on);
   if (!before)
-    return tl::make_unexpected(before.error());
+    return std::unexpected(before.error());
   // A pause in another schema's table may hold other queues too. Removing a
   // copy leaves those paused; a role that cannot make one removes the original.
   if (paused_since(*before, queue))
     if (auto own = scope->create_home(on);
         !own && own.error().code() != errc::statement)
-      return tl::make_unexpected(own.error());
+      return std::unexpected(own.error());
   return scope->remove(
     on, {std::string{pauses}, control_table::name_of(queue), {}});
 }
@@ -53,7 +53,7 @@ expected<std::optional<std::string>>
 paused_since(connection& on, const dialect& speaks, const subscription& queue) {
   return control_scope::find(on, speaks, queue.description.name())
     .and_then([&](const control_scope& scope) { return scope.read(on); })
-    .map([&](const std::vector<control_line>& lines) {
+    .transform([&](const std::vector<control_line>& lines) {
       return paused_since(lines, queue);
     });
 }

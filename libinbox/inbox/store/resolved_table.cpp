@@ -34,7 +34,7 @@ expected<std::optional<resolved_table>> resolve_table(connection& database,
   const auto query = sql.table_lookup(name);
   if (query.empty())
     return std::nullopt;
-  return database.execute(query, {}).map(
+  return database.execute(query, {}).transform(
     [&name](const execution& found) -> std::optional<resolved_table> {
       if (found.rows->size() == 0)
         return std::nullopt;
@@ -46,7 +46,7 @@ expected<void> reach_table(connection& link, const dialect& sql,
                            const table_name& table) {
   return link
     .execute("SELECT 1 FROM " + sql.quote_table(table) + " LIMIT 0", {})
-    .map([](const execution&) {});
+    .transform([](const execution&) {});
 }
 
 } // namespace inbox

@@ -43,8 +43,8 @@ std::string shortened(std::string_view text) {
 expected<std::optional<slot_line::last>> slot_line::read(connection& on) const {
   const auto scope = control_scope::find(on, sql_, queue_.description.name());
   if (!scope || scope->tables().empty())
-    return scope.map([](const auto&) { return std::optional<last>{}; });
-  return read_in(on, *scope, time_point{}).map([](last found) {
+    return scope.transform([](const auto&) { return std::optional<last>{}; });
+  return read_in(on, *scope, time_point{}).transform([](last found) {
     return found.slot == time_point{} ? std::nullopt
                                       : std::optional{std::move(found)};
   });
@@ -58,17 +58,17 @@ expected<slot_line::last> slot_line::read_in(connection& on,
   for (const auto& table : scope.tables()) {
     const auto rows = table.read(on);
     if (!rows)
-      return tl::make_unexpected(rows.error());
+      return std::unexpected(rows.error());
     const auto text = stored_value(*rows, slot_kind, name_);
     const auto slot = text ? stored_time(*text) : now;
     if (!slot)
-      return tl::make_unexpected(slot.error());
+      return std::unexpected(slot.error());
     const shared_row row{table, *slot, text.value_or(""),
                          stored_value(*rows, mark_kind, name_)};
     if (found.shared.empty()) {
       found.shared.push_back(row);
       if (auto read = read_cursor(*rows, found); !read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     } else if (text) {
       if (found.shared.front().text.empty())
         found.slot = row.slot;
@@ -89,7 +89,7 @@ expected<void> slot_line::read_cursor(const control_scope::lines& rows,
     const auto blank = std::min(text.find(' '), text.size());
     const auto slot = stored_time(text.substr(0, blank));
     if (!slot)
-      return tl::make_unexpected(slot.error());
+      return std::unexpected(slot.error());
     into.slot = *slot;
     into.expression = text.substr(std::min(blank + 1, text.size()));
   } else {
@@ -116,10 +116,10 @@ expected<slot_line::last> slot_line::begin(connection& on,
                                            time_point now) const {
   auto scope = control_scope::find(on, sql_, queue_.description.name());
   if (!scope)
-    return tl::make_unexpected(scope.error());
+    return std::unexpected(scope.error());
   if (scope->tables().empty())
     if (auto created = scope->create_home(on); !created)
-      return tl::make_unexpected(created.error());
+      return std::unexpected(created.error());
   // Each round writes one row. Only a table that hides rows needs them all.
   constexpr int most_rounds = 20;
   for (int round = 0; round < most_rounds && !scope->tables().empty();
@@ -128,7 +128,7 @@ expected<slot_line::last> slot_line::begin(connection& on,
     const auto is_complete = found.and_then(
       [&](const last& rows) { return complete(on, rows); });
     if (!is_complete)
-      return tl::make_unexpected(is_complete.error());
+      return std::unexpected(is_complete.error());
     if (*is_complete)
       return found;
   }
@@ -142,18 +142,18 @@ expected<bool> slot_line::complete(connection& on, const last& found) const {
   const auto& first = found.shared.front();
   const control_line shared{slot_kind, name_, to_rfc3339(found.slot)};
   if (first.text.empty())
-    return first.table.add(on, shared).map(again);
+    return first.table.add(on, shared).transform(again);
   if (first.is_foreign() && first.slot < found.slot)
-    return first.table.change(on, shared, first.text).map(again);
+    return first.table.change(on, shared, first.text).transform(again);
   for (const auto& row : found.shared)
     if (!row.mark)
-      return row.table.add(on, {mark_kind, name_, "-"}).map(again);
+      return row.table.add(on, {mark_kind, name_, "-"}).transform(again);
   const control_line cursor{cursor_kind, found.cursor_name,
                             cursor_value(found.slot, found.expression)};
   if (!found.cursor)
-    return first.table.add(on, cursor).map(again);
+    return first.table.add(on, cursor).transform(again);
   if (*found.cursor != cursor.value)
-    return first.table.change(on, cursor, *found.cursor).map(again);
+    return first.table.change(on, cursor, *found.cursor).transform(again);
   return true;
 }
 
@@ -166,14 +166,14 @@ expected<void> slot_line::start(connection& on, time_point now) const {
   while (true) {
     const auto found = begin(on, now);
     if (!found || found->expression == expression())
-      return found.map([](const last&) {});
+      return found.transform([](const last&) {});
     bool was_overtaken = false;
     auto moved = store::transact(on, [&]() -> expected<void> {
       const auto taken = take(on, std::max(now, found->slot), *found);
       was_overtaken = taken == false;
       if (was_overtaken)
         return refuse(errc::conflict, "another process has taken a slot");
-      return taken.map([](bool) {});
+      return taken.transform([](bool) {});
     });
     if (!was_overtaken)
       return moved;

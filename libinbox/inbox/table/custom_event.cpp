@@ -20,7 +20,7 @@ std::string named(const custom_event& custom) {
 
 /// Names the event as the statement, which tells it from other refusals.
 auto refuse_custom(event what, std::string why) {
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::invalid_description, std::move(why)}.at(to_string(what)));
 }
 

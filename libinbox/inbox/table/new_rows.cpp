@@ -77,7 +77,7 @@ expected<void> put_headers(const new_row& row, const table& t,
   std::erase_if(others, [&t](const auto& header) {
     return find_header_column(t, header.first) != nullptr;
   });
-  return to_json(others).map(
+  return to_json(others).transform(
     [&to](std::string json) { to.push_back(value::json(std::move(json))); });
 }
 
@@ -139,7 +139,7 @@ expected<void> check_roles(const subscription& queue, const new_row& row) {
   const auto homeless = find_homeless(row, queue.description);
   if (homeless.empty())
     return {};
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::missing_role,
             "the row sets " + homeless
               + ", and the table has no column for it; add one to its "
@@ -246,7 +246,7 @@ expected<void> put_values(const subscription& queue, const new_row& row,
       });
   const auto rule = debounce_rule_of(queue.description, row, now);
   if (!rule)
-    return tl::make_unexpected(rule.error());
+    return std::unexpected(rule.error());
   if (row.expires)
     return put_values(queue, with_expiry_header(row, now), now, to);
   to.debounce = *rule;

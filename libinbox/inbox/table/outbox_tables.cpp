@@ -31,7 +31,7 @@ table_spec standard_outbox_spec(const table_name& name) {
 
 expected<table> standard_outbox(std::string_view name) {
   return table_name::parse(name)
-    .map(standard_outbox_spec)
+    .transform(standard_outbox_spec)
     .and_then(table::make);
 }
 

@@ -28,7 +28,7 @@ expected<subscription> written_by(const dialect_words& speaks,
                                   const subscription& queue) {
   const auto& t = queue.description;
   if (std::ranges::count(speaks.forms, t.kind()) == 0)
-    return tl::make_unexpected(
+    return std::unexpected(
       failure{errc::unsupported_form,
               std::string{speaks.name} + " serves " + names_of(speaks.forms)
                 + ", and the table is in the "
@@ -42,7 +42,7 @@ expected<subscription> written_by(const dialect_words& speaks,
         written.push_back({e, {}, {std::move(text)}});
   auto spoken = t.with_custom(std::move(written));
   if (!spoken)
-    return tl::make_unexpected(
+    return std::unexpected(
       std::move(spoken).error().in_subscription(queue.name));
   auto made = queue;
   made.description = std::move(*spoken);

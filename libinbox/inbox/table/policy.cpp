@@ -69,7 +69,7 @@ expected<failure_policy> parse_policy(std::string_view text) {
           "retry_after:10m), drop, ack or stop");
   auto delay = parse_duration(text.substr(delayed.size()));
   if (!delay)
-    return tl::make_unexpected(std::move(delay).error());
+    return std::unexpected(std::move(delay).error());
   return failure_policy{retry_after, *delay, {}};
 }
 

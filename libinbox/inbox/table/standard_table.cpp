@@ -84,9 +84,9 @@ expected<subscription> standard_queue(std::string name,
     settings.keep_finished = standard_keep_finished;
   return check_standard_queue_name(name)
     .and_then([table] { return table_name::parse(table); })
-    .map(standard_spec)
+    .transform(standard_spec)
     .and_then(inbox::table::make)
-    .map([&](inbox::table description) {
+    .transform([&](inbox::table description) {
       return subscription{.name = std::move(name),
                           .description = std::move(description),
                           .settings = std::move(settings)};

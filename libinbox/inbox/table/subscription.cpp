@@ -429,7 +429,7 @@ time_point lease_end(time_point now, const subscription& queue) noexcept {
 expected<void> check(const subscription& s) {
   for (const auto holds : rules)
     if (auto checked = holds(s); !checked)
-      return tl::make_unexpected(
+      return std::unexpected(
         std::move(checked).error().in_subscription(s.name).on_table(
           s.description.name().qualified()));
   return {};

@@ -195,8 +195,7 @@ positions_in(const std::vector<table_column>& columns) {
 
 template <class Refused>
 auto on_table(Refused&& refused, const table_name& name) {
-  return tl::make_unexpected(
-    std::move(refused).error().on_table(name.qualified()));
+  return std::unexpected(std::move(refused).error().on_table(name.qualified()));
 }
 
 } // namespace
@@ -221,7 +220,7 @@ void table::find_layout() {
 expected<table> table::make_described(table_spec spec) {
   auto name = table_name::make(spec.schema, spec.name);
   if (!name)
-    return tl::make_unexpected(std::move(name).error());
+    return std::unexpected(std::move(name).error());
   if (auto checked = check_all(spec); !checked)
     return on_table(std::move(checked), *name);
   table made;

@@ -11,7 +11,7 @@ namespace inbox {
 
 namespace {
 
-tl::unexpected<failure> invalid_broker_url(const std::string& why) {
+std::unexpected<failure> invalid_broker_url(const std::string& why) {
   return refuse(errc::invalid_setting, "the broker's URL " + why);
 }
 
@@ -22,7 +22,7 @@ bool decode_percent(std::string_view text, std::string& into) {
   return decoded.has_value();
 }
 
-tl::unexpected<failure> invalid_percent_escape() {
+std::unexpected<failure> invalid_percent_escape() {
   return invalid_broker_url("has an invalid percent escape; write % as %25");
 }
 
@@ -84,7 +84,7 @@ expected<broker_url> broker_url::parse(std::string_view url) {
     return invalid_percent_escape();
   if (parts.hosts.find(' ') != std::string::npos)
     return invalid_broker_url("has a space in its host");
-  return read_url_options(query, parts).map([&parts] { return parts; });
+  return read_url_options(query, parts).transform([&parts] { return parts; });
 }
 
 expected<void>

@@ -204,7 +204,7 @@ std::string failure::to_string() const {
 }
 
 /// inbox_replies stores it after "refused:", in 32 characters.
-tl::unexpected<failure> refuse(std::string_view code, std::string message) {
+std::unexpected<failure> refuse(std::string_view code, std::string message) {
   constexpr std::size_t longest = 24;
   constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyz0123456789"
                                        "ABCDEFGHIJKLMNOPQRSTUVWXYZ_-.";
@@ -214,7 +214,7 @@ tl::unexpected<failure> refuse(std::string_view code, std::string message) {
                   "a refusal's code has 1 to 24 ASCII letters, digits, \"_\", "
                   "\"-\" or \".\"; the refusal was: "
                     + message);
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::refused, std::move(message)}.with_native(code));
 }
 

@@ -2,20 +2,11 @@
 
 #include <cstdint>
 #include <exception>
+#include <expected>
 #include <iosfwd>
 #include <string>
 #include <string_view>
 #include <typeinfo>
-
-// Only for the library's own build: released functions must not begin to warn.
-#ifdef INBOX_CHECKED_ERRORS
-namespace tl {
-template <class T, class E>
-class [[nodiscard]] expected;
-} // namespace tl
-#endif
-
-#include <tl/expected.hpp>
 
 /// All that a service writes against.
 namespace inbox {
@@ -212,19 +203,19 @@ private:
 /// Writes `to_string`.
 std::ostream& operator<<(std::ostream& out, const failure& what);
 
-/// A value or the failure that stands in its place.
+/// A value or the failure that stands in its place. Dropping one warns.
 template <class T>
-using expected = tl::expected<T, failure>;
+using expected = std::expected<T, failure>;
 
 /// Shorthand for returning a failure from a function that returns `expected`.
-inline tl::unexpected<failure> refuse(errc code, std::string message) {
-  return tl::make_unexpected(failure{code, std::move(message)});
+inline std::unexpected<failure> refuse(errc code, std::string message) {
+  return std::unexpected(failure{code, std::move(message)});
 }
 
 /// A refusal with a code of the application's own, such as "sold_out". The
 /// sender gets `errc::refused`, and reads `failure::refusal_code`.
 /// @param code has 1 to 24 ASCII letters, digits, "_", "-" or ".". Any other
 ///        gives `errc::invalid_setting`.
-tl::unexpected<failure> refuse(std::string_view code, std::string message);
+std::unexpected<failure> refuse(std::string_view code, std::string message);
 
 } // namespace inbox

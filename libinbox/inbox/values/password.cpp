@@ -29,7 +29,7 @@ expected<std::string> read_password_file(const std::string& path) {
   if (std::filesystem::is_other(path, reported_below))
     return refuse(errc::invalid_config, "it is not a regular file");
   return detail::read_small_file(path)
-    .map(detail::decode_text)
+    .transform(detail::decode_text)
     .and_then(only_line_of);
 }
 
@@ -37,12 +37,13 @@ expected<std::string> read_password_file(const std::string& path) {
 
 password_source password_from_file(std::string path) {
   return [path = std::move(path)] {
-    return read_password_file(path).map_error([&path](const failure& why) {
-      return failure{errc::login_refused,
-                     "cannot read the password file \"" + path
-                       + "\": " + why.message()
-                       + "; name a text file that holds only the password"};
-    });
+    return read_password_file(path).transform_error(
+      [&path](const failure& why) {
+        return failure{errc::login_refused,
+                       "cannot read the password file \"" + path
+                         + "\": " + why.message()
+                         + "; name a text file that holds only the password"};
+      });
   };
 }
 

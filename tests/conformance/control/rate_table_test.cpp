@@ -65,7 +65,7 @@ expected<std::int64_t> increment(const rate_client& client, rate_rows rows,
       ++row.free_at.front();
     auto after = store::exchange_rates(client.tables(), rows, ++stamp, noon);
     if (!after)
-      return tl::make_unexpected(after.error());
+      return std::unexpected(after.error());
     rows = std::move(*after);
     writes += std::ranges::count(rows, stamp, &store::rate_row::stamp);
   }

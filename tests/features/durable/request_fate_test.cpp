@@ -176,7 +176,7 @@ CAF_TEST(a reply that may have been pruned proves nothing) {
       unbox(ask_target<admin>::read(
         shop.operators, shop.queue, [&](const auto& tables) {
           return store::read_statuses(tables, {&request, 1})
-            .map([&](const auto& found) { status = found.at(request); });
+            .transform([&](const auto& found) { status = found.at(request); });
         }));
       return meaning_of(store::final_reply(status, request, 1s));
     };

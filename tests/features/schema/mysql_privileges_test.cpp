@@ -16,7 +16,7 @@ struct restricted_user : test::mysql_lease_fixture {
   std::string account = schema() + "@'%'";
 
   restricted_user() { run("CREATE USER " + account); }
-  ~restricted_user() { db().execute("DROP USER " + account, {}); }
+  ~restricted_user() { (void)db().execute("DROP USER " + account, {}); }
 
   void grant(const std::string& privileges) {
     run("GRANT " + privileges + " TO " + account);

@@ -22,7 +22,7 @@ namespace {
 using namespace std::chrono_literals;
 
 inbox::expected<inbox::subscription> letters() {
-  return inbox::to_table<letter>().map([](inbox::table t) {
+  return inbox::to_table<letter>().transform([](inbox::table t) {
     inbox::subscription_settings settings;
     settings.workers = 2;
     settings.poll_interval = 100ms;
@@ -34,13 +34,13 @@ inbox::expected<inbox::subscription> letters() {
 inbox::expected<void> execute(const inbox::pool& on,
                               std::initializer_list<std::string_view> texts) {
   if (!on.to)
-    return tl::make_unexpected(on.to.error());
+    return std::unexpected(on.to.error());
   const auto session = (*on.to)->connect();
   if (auto opened = session->open(); !opened)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   for (const auto text : texts)
     if (auto ran = session->execute(text, {}); !ran)
-      return tl::make_unexpected(ran.error());
+      return std::unexpected(ran.error());
   return {};
 }
 
@@ -50,7 +50,7 @@ inbox::expected<std::int64_t> count_rows(const inbox::pool& on) {
     .and_then([&](auto&&) {
       return session->execute("SELECT count(*) FROM letters", {});
     })
-    .map([](const inbox::execution& ran) {
+    .transform([](const inbox::execution& ran) {
       return ran.rows->at(0, 0).as_integer().value_or(-1);
     });
 }

@@ -52,7 +52,7 @@ expected<table> status_table(const std::string& columns,
   return parse_configuration("[queue.q]\ntable = \"jobs\"\n" + settings
                                + "\n[queue.q.columns]\nid = \"id\"\n" + columns,
                              "jobs.toml")
-    .map([](const configuration& read) {
+    .transform([](const configuration& read) {
       return read.queues.at(0).queue.description;
     });
 }

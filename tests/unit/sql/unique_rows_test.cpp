@@ -57,7 +57,7 @@ public:
                  answers_.pop_front();
                  return answer;
                })
-      .map([](const std::vector<row_id>& ids) { return ids.front(); });
+      .transform([](const std::vector<row_id>& ids) { return ids.front(); });
   }
 
   std::vector<std::string> asked;

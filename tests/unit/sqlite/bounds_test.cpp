@@ -88,7 +88,7 @@ CAF_TEST(an interruption may come while the session opens or closes) {
   for (int i = 0; i < 50; ++i) {
     auto on = unopened();
     std::thread other{[&] { on->interrupt(); }};
-    on->open();
+    (void)on->open();
     other.join();
     CAF_CHECK(on->is_lost());
   }

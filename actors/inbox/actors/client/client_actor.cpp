@@ -12,7 +12,7 @@ std::pair<std::shared_ptr<client_actor>, client_actor::shared_queue>
 client_actor::for_queue(const pool& source, expected<subscription> queue) {
   if (!queue)
     return {std::make_shared<client_actor>(
-              pool{.to = tl::make_unexpected(queue.error())}),
+              pool{.to = std::unexpected(queue.error())}),
             nullptr};
   const auto shard = source.to
                        ? (*source.to)->shard_of(queue->description.name())
@@ -87,7 +87,7 @@ void client_actor::write(shared_queue queue, std::vector<new_row> rows,
                          batch_writer::ids_callback done,
                          std::optional<duration> timeout) {
   if (!client_)
-    return done(tl::make_unexpected(client_.error()));
+    return done(std::unexpected(client_.error()));
   (*client_)->writer().add(std::move(queue), std::move(rows),
                            posting(std::move(done)), timeout);
 }
@@ -95,7 +95,7 @@ void client_actor::write(shared_queue queue, std::vector<new_row> rows,
 void client_actor::wait(request pending, shared_queue queue,
                         result_wait wanted) {
   if (!client_)
-    return wanted.done(tl::make_unexpected(client_.error()));
+    return wanted.done(std::unexpected(client_.error()));
   pending->job = wanted.id;
   wanted.owner = this;
   wanted.done = posting(std::move(wanted.done));
@@ -105,7 +105,7 @@ void client_actor::wait(request pending, shared_queue queue,
 void client_actor::send(request pending, shared_queue queue, job_signal message,
                         batch_writer::signal_callback done, duration timeout) {
   if (!client_)
-    return done(tl::make_unexpected(client_.error()));
+    return done(std::unexpected(client_.error()));
   pending->is_message = true;
   (*client_)->writer().signal(std::move(queue), std::move(message),
                               posting(std::move(done)), timeout);
@@ -115,7 +115,7 @@ void client_actor::read_state(request pending, shared_queue queue,
                               std::string unique_key,
                               result_watcher::state_callback done) {
   if (!client_)
-    return done(tl::make_unexpected(client_.error()));
+    return done(std::unexpected(client_.error()));
   pending->is_message = true;
   (*client_)->results().read_state(std::move(queue), std::move(unique_key),
                                    posting(std::move(done)));

@@ -7,7 +7,7 @@ namespace inbox::actors {
 expected<std::shared_ptr<database_client>>
 database_client::of(const pool& source, const std::string& shard) {
   if (!source.to)
-    return tl::make_unexpected(source.to.error());
+    return std::unexpected(source.to.error());
   using pool_key = std::tuple<const database*, bool, bool, std::string>;
   static std::mutex mutex;
   static std::map<pool_key, std::weak_ptr<database_client>> clients;

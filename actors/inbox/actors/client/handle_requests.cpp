@@ -35,7 +35,7 @@ public:
                            "later, or raise max_requests");
     return actor_.accept([&](actors::client_actor::request pending) {
       if (!request)
-        return actor_.reply(pending, tl::make_unexpected(request.error()));
+        return actor_.reply(pending, std::unexpected(request.error()));
       const caller sender{.pending = pending,
                           .decode = decode,
                           .on_stored = std::move(on_stored)};
@@ -152,7 +152,7 @@ private:
     request_offer::result overdue;
     overdue.replies.assign(
       offered->requests().size(),
-      tl::make_unexpected(store::unconfirmed_turn("its commit is overdue")));
+      std::unexpected(store::unconfirmed_turn("its commit is overdue")));
     lanes_.on_result(*offered, std::move(overdue));
   }
 
@@ -172,10 +172,10 @@ private:
   void on_sent(number id, bool may_have_run,
                const expected<signal_result>& sent) {
     if (!sent)
-      return finish(id, tl::make_unexpected(
-                          may_have_run
-                            ? store::unconfirmed_turn(sent.error().message())
-                            : store::as_unsent(sent.error())));
+      return finish(
+        id, std::unexpected(may_have_run
+                              ? store::unconfirmed_turn(sent.error().message())
+                              : store::as_unsent(sent.error())));
     const auto found = open_.find(id);
     if (found == open_.end())
       return;

@@ -35,7 +35,8 @@ public:
   caf::response_promise put(job_rows rows, reply_kind kind) override {
     return actor_.accept([&](request pending) {
       write(std::move(rows), [this, pending, kind](const auto& ids) {
-        actor_.reply(pending, ids.map(std::bind_front(enqueue_reply, kind)));
+        actor_.reply(pending,
+                     ids.transform(std::bind_front(enqueue_reply, kind)));
       });
     });
   }
@@ -51,7 +52,7 @@ public:
       const auto on_written = [this, pending, limit = limited(timeout),
                                since = instant::clock::now()](const auto& ids) {
         if (!ids)
-          return end_wait(pending, tl::make_unexpected(ids.error()));
+          return end_wait(pending, std::unexpected(ids.error()));
         // What a write usually takes is left out, so that the error names the
         // caller's timeout.
         const auto passed = std::chrono::floor<std::chrono::seconds>(
@@ -82,7 +83,7 @@ private:
   void write(job_rows rows, actors::batch_writer::ids_callback done,
              std::optional<duration> timeout = {}) {
     if (!rows)
-      return done(tl::make_unexpected(std::move(rows).error()));
+      return done(std::unexpected(std::move(rows).error()));
     actor_.write(queue_, std::move(*rows), std::move(done), timeout);
   }
 
@@ -100,7 +101,7 @@ private:
   void wait(request pending, std::int64_t id, duration limit) {
     const auto done = [this, pending, id](const expected<job_result>& job) {
       end_wait(pending, job ? decode_(*job)
-                            : tl::make_unexpected(wait_error(id, job.error())));
+                            : std::unexpected(wait_error(id, job.error())));
     };
     // With a timeout of zero, the watcher would return an unfinished job.
     actor_.wait(

@@ -9,7 +9,7 @@ namespace {
 expected<job_result> result_for(const value& id,
                                 const expected<result_waits::results>& found) {
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (const auto job = found->find(id); job != found->end())
     return job->second;
   return refuse(errc::no_such_job, "NaN is not the id of any job");
@@ -18,7 +18,8 @@ expected<job_result> result_for(const value& id,
 expected<store::request_status>
 result_for(const store::request_address& request,
            const expected<store::request_statuses>& found) {
-  return found.map([&request](const auto& all) { return all.at(request); });
+  return found.transform(
+    [&request](const auto& all) { return all.at(request); });
 }
 
 std::string wake_key(const value& id) {

@@ -141,9 +141,9 @@ private:
       return waits->next_due();
     auto job = [link = link_, read, waits, ids = std::move(ids)](
                  connection* database, const failure* why) {
-      auto found = database ? read(*database, ids) : tl::make_unexpected(*why);
+      auto found = database ? read(*database, ids) : std::unexpected(*why);
       link->actor.send(
-        watcher_call{[waits, found = std::move(found).map_error(
+        watcher_call{[waits, found = std::move(found).transform_error(
                                inbox::detail::as_read_error)](auto&) {
           waits->end_read(found, instant::clock::now());
         }});
@@ -206,7 +206,7 @@ void result_watcher::read_state(std::shared_ptr<const subscription> queue,
                connection* database, const failure* why) {
     const auto access = [&](const inbox::detail::table_reader& reader) {
       return database != nullptr ? reader({*database, source->speaks(), *queue})
-                                 : tl::make_unexpected(*why);
+                                 : std::unexpected(*why);
     };
     done(inbox::detail::read_state(access, key));
   };

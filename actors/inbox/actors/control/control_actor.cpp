@@ -53,7 +53,7 @@ private:
     auto job = [me = control_actor{self_},
                 tables = tables_](connection* database, const failure* why) {
       tell_anonymously(me, database ? controls_read{tables->read(*database)}
-                                    : controls_read{tl::make_unexpected(*why)});
+                                    : controls_read{std::unexpected(*why)});
     };
     tell(self_, settings_.pool,
          do_job{.job = std::move(job), .purpose = purpose});

@@ -54,7 +54,7 @@ struct queue_access {
     for (const auto& job : jobs) {
       auto row = queue.to_row(job, options);
       if (!row)
-        return tl::make_unexpected(std::move(row).error());
+        return std::unexpected(std::move(row).error());
       rows.push_back(std::move(*row));
     }
     number_request_keys(rows);
@@ -63,7 +63,7 @@ struct queue_access {
 
   template <class Job, class Result>
   static expected<caf::message> decode(const job_result& job) {
-    return job_queue<Job>::template from_result<Result>(job).map(
+    return job_queue<Job>::template from_result<Result>(job).transform(
       [](Result result) { return caf::make_message(std::move(result)); });
   }
 };

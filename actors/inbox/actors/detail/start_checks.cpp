@@ -19,8 +19,8 @@ expected<void> check_queue_start(const pool& database,
   const auto built = declared.check().and_then(
     [&] { return declared.build(); });
   if (!built)
-    return tl::make_unexpected(built.error());
-  return actors::check_unique(served, queue).map([&] {
+    return std::unexpected(built.error());
+  return actors::check_unique(served, queue).transform([&] {
     served.push_back(built->front());
   });
 }
@@ -35,7 +35,7 @@ expected<void> check_schedule_start(connection& link, const dialect& sql,
         {.settings = schedule.how, .times = times, .message = schedule.message},
         queue);
     })
-    .map_error([&](const failure& why) {
+    .transform_error([&](const failure& why) {
       return actors::in_schedule(schedule.how.name, why);
     });
 }

@@ -52,11 +52,11 @@ inline constexpr bool takes_job<Actor, void> = false;
 template <class Job>
 expected<caf::message> make_job_request(const delivery& job, job_info info) {
   try {
-    return input_of<Job>::read(job).map([&info](Job decoded) {
+    return input_of<Job>::read(job).transform([&info](Job decoded) {
       return caf::make_message(std::move(decoded), std::move(info));
     });
   } catch (...) {
-    return tl::make_unexpected(
+    return std::unexpected(
       exception_failure(errc::undecodable, "cannot decode the payload: "));
   }
 }

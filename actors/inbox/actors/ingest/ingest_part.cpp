@@ -52,7 +52,7 @@ expected<void> ingest_part::check() {
   std::set<std::string_view> names;
   for (const auto& [from, queue, settings] : declared_) {
     if (!from || !queue)
-      return tl::make_unexpected(from ? queue.error() : from.error());
+      return std::unexpected(from ? queue.error() : from.error());
     if (!names.insert(settings.name).second)
       return refuse(errc::invalid_setting,
                     "two ingests are called \"" + settings.name

@@ -62,14 +62,14 @@ expected<void> ingest_reader::advance(const std::stop_token& stop) {
     }
     return owes_acknowledgement() ? acknowledge() : store_next();
   } catch (...) {
-    return tl::make_unexpected(inbox::detail::exception_failure(
+    return std::unexpected(inbox::detail::exception_failure(
       errc::handler_failed, "the source threw: "));
   }
 }
 
 expected<void> ingest_reader::receive(const std::stop_token& stop) {
   return source_->receive(settings_.batch, longest_ingest_wait, stop)
-    .map([this](std::vector<outgoing> received) {
+    .transform([this](std::vector<outgoing> received) {
       batch_ = std::move(received);
       has_succeeded_ = batch_.empty() && source_->has_read();
       for (auto& message : batch_)
@@ -90,7 +90,7 @@ expected<void> ingest_reader::store_next() {
     [&](connection& link) { return store_.store(link, next); },
     5 * longest_ingest_wait);
   if (!added && !is_about_content(added.error()))
-    return tl::make_unexpected(added.error());
+    return std::unexpected(added.error());
   if (!added && next.size() == 1)
     return reject(added.error());
   if (!added) {
@@ -124,7 +124,7 @@ expected<void> ingest_reader::reject(const failure& why) {
 expected<void> ingest_reader::acknowledge() {
   fault_point("ingested");
   batch_.clear();
-  return source_->acknowledge().map([this] { has_succeeded_ = true; });
+  return source_->acknowledge().transform([this] { has_succeeded_ = true; });
 }
 
 duration ingest_reader::report_failure(const failure& why) {

@@ -7,12 +7,13 @@ namespace inbox::actors {
 expected<void> ingest_store::prepare(connection& link) const {
   const auto& target = queue_.description;
   auto prepared = target.has(column_role::payload)
-                    ? link.examine(queue_, target.name()).map([](auto&&) {})
+                    ? link.examine(queue_, target.name()).transform([](auto&&) {
+                      })
                     : refuse(errc::missing_role,
                              "messages are copied into the payload column, and "
                              "the table has none; describe one");
   return prepared.and_then([&] { return ids_.create(link); })
-    .map_error([&](failure why) {
+    .transform_error([&](failure why) {
       return std::move(why)
         .in_subscription(queue_.name)
         .on_table(target.name().qualified());
@@ -28,7 +29,7 @@ ingest_store::store(connection& link,
     keys.push_back(ingest_key(message));
   auto seen = ids_.find(link, keys);
   if (!seen)
-    return tl::make_unexpected(std::move(seen.error()));
+    return std::unexpected(std::move(seen.error()));
   std::vector<std::string> new_keys;
   std::vector<new_row> jobs;
   for (std::size_t at = 0; at < messages.size(); ++at) {
@@ -44,7 +45,7 @@ ingest_store::store(connection& link,
   return writer_
     ->write_on(link, queue_, rows_of(queue_, jobs, now),
                [&](connection& open) { return ids_.add(open, new_keys, now); })
-    .map([](const std::vector<row_id>& ids) { return ids.size(); });
+    .transform([](const std::vector<row_id>& ids) { return ids.size(); });
 }
 
 } // namespace inbox::actors

@@ -125,7 +125,7 @@ bool session_threads::call(session_work& work,
   auto ends = std::exchange(at.ends, {});
   // What a handler must not do with its transaction fails its row.
   if (auto fault = client ? client->let_go() : std::nullopt)
-    ends.front().answer = tl::make_unexpected(std::move(*fault));
+    ends.front().answer = std::unexpected(std::move(*fault));
   {
     const std::lock_guard lock{mutex_};
     at.rows.clear();

@@ -34,7 +34,7 @@ void front_book::add(call next, instant now) {
     return settings_.budget.acquire(bytes);
   });
   if (!accepted)
-    return next.done(tl::make_unexpected(accepted.error()));
+    return next.done(std::unexpected(accepted.error()));
   const auto id = ++last_;
   const auto key = order_key(next.request);
   auto& open = open_[id] = {
@@ -101,7 +101,7 @@ void front_book::on_lost(std::size_t server) {
 void front_book::on_tick(instant now) {
   while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
     const auto id = deadlines_.begin()->second;
-    finish(id, tl::make_unexpected(overdue(open_.at(id))));
+    finish(id, std::unexpected(overdue(open_.at(id))));
   }
   ready_.insert(ready_.end(), postponed_.begin(), postponed_.end());
   postponed_.clear();

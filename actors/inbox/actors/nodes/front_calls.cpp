@@ -10,7 +10,7 @@ std::optional<std::string> unless_empty(const std::string& text) {
   return text.empty() ? std::nullopt : std::optional{text};
 }
 
-tl::unexpected<failure> malformed_request() {
+std::unexpected<failure> malformed_request() {
   return refuse(errc::wrong_type, "the front node's request is malformed");
 }
 
@@ -86,11 +86,11 @@ expected<actor_request> read_ask(const front_request& request,
     return malformed_request();
   auto query = actors.to_query(name, sent.value.front());
   if (!query)
-    return tl::make_unexpected(query.error());
+    return std::unexpected(query.error());
   return inbox::detail::actor_message(actors.queue,
                                       store::bare_key(queue, request.key),
                                       [&sent] { return sent.value; })
-    .map([&](job_signal message) {
+    .transform([&](job_signal message) {
       inbox::detail::make_awaited(message, request.request_key);
       return actor_request{.message = std::move(message),
                            .query = std::move(*query)};
@@ -104,7 +104,7 @@ expected<std::vector<new_row>> read_put(const front_request& request,
   if (options.on_duplicate > duplicate::throttle)
     return malformed_request();
   return inbox::detail::to_job_row(queue, std::string{}, options)
-    .map([&request](const new_row& common) {
+    .transform([&request](const new_row& common) {
       std::vector<new_row> rows(request.payloads.size(), common);
       for (std::size_t at = 0; at < rows.size(); ++at)
         rows[at].payload = request.payloads[at];

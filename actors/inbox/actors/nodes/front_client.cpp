@@ -60,7 +60,7 @@ private:
         promise.deliver(to_error(response.error()));
     };
     if (!order.request)
-      return done(tl::make_unexpected(order.request.error()));
+      return done(std::unexpected(order.request.error()));
     book_.add({.request = std::move(*order.request),
                .sender = order.is_ordered ? std::optional{std::move(sender)}
                                           : std::nullopt,

@@ -38,7 +38,7 @@ caf::actor spawn_offered_actors(caf::actor_system& system,
         };
         auto read = read_ask(request, *offered);
         if (!read)
-          return send(tl::make_unexpected(read.error()), nullptr, {}, {});
+          return send(std::unexpected(read.error()), nullptr, {}, {});
         return send(std::move(read->message), as_text_message,
                     std::move(read->query), on_stored);
       }};
@@ -62,7 +62,7 @@ caf::actor spawn_offered_jobs(caf::actor_system& system,
         return core->put(read_put(request, queue), core_type::reply_kind::jobs);
       auto signal = read_signal(request);
       if (!signal) // each kind of call responds with an error alike
-        return core->put(tl::make_unexpected(signal.error()), {});
+        return core->put(std::unexpected(signal.error()), {});
       return core->signal(std::move(*signal));
     }};
   };
@@ -178,8 +178,8 @@ private:
       if (const auto handle = handle_for(request))
         pass_on(*handle, batch.ticket, std::move(request));
       else
-        reply(batch.ticket, front_reply::of(request.number, tl::make_unexpected(
-                                                              handle.error())));
+        reply(batch.ticket,
+              front_reply::of(request.number, std::unexpected(handle.error())));
   }
 
   [[nodiscard]] expected<caf::actor>
@@ -200,7 +200,8 @@ private:
         queue()
           + (found->second.has_actors ? " has durable actors" : " has jobs")
           + "; declare it in the front node as in the service");
-    return check_size(request).map([&found] { return found->second.handle; });
+    return check_size(request).transform(
+      [&found] { return found->second.handle; });
   }
 
   void pass_on(const caf::actor& handle, node_ticket ticket,
@@ -210,7 +211,7 @@ private:
       reply(ticket, front_reply::of(number, std::move(result)));
     };
     const auto failed = [done](const caf::error& why) {
-      done(tl::make_unexpected(to_failure(why)));
+      done(std::unexpected(to_failure(why)));
     };
     const auto call = request.call;
     const auto send = [&] {
@@ -223,7 +224,7 @@ private:
     else if (call == front_call::signal)
       send().then(
         [done](const signal_reply& sent) {
-          done(sent.result.map([](signal_result result) {
+          done(sent.result.transform([](signal_result result) {
             return nlohmann::json(result).dump();
           }));
         },

@@ -48,7 +48,7 @@ public:
                             inbox::detail::reply_decoder decode,
                             const inbox::detail::actor_query& query) {
     return pass_on(
-      {.request = std::move(message).and_then(check_key).map(ask_request),
+      {.request = std::move(message).and_then(check_key).transform(ask_request),
        .timeout = target_.timeout,
        .is_ordered = !query.call,
        .decode = [decode](const text_result& json) {
@@ -60,7 +60,7 @@ public:
     const auto count = rows ? rows->size() : 0;
     const auto decode = [count, kind](const text_result& text) {
       return text.and_then(std::bind_front(to_job_ids, count))
-        .map(std::bind_front(inbox::detail::enqueue_reply, kind));
+        .transform(std::bind_front(inbox::detail::enqueue_reply, kind));
     };
     return pass_on({.request = std::move(rows).and_then(to_put),
                     .timeout = target_.timeout,
@@ -79,7 +79,7 @@ public:
                         const text_result& text) -> front_order {
       const auto ids = text.and_then(std::bind_front(to_job_ids, 1));
       if (!ids)
-        return {.request = tl::make_unexpected(ids.error()),
+        return {.request = std::unexpected(ids.error()),
                 .decode = std::bind_front(read_result, decode)};
       auto request = get_request(*ids->front().view().as_integer(), timeout);
       request.queue = *queue;
@@ -87,7 +87,7 @@ public:
               .timeout = wait_limit(timeout),
               .is_ordered = false,
               .decode = [decode](const text_result& result) {
-                return read_result(decode, result.map_error(as_added));
+                return read_result(decode, result.transform_error(as_added));
               }};
     };
     return pass_on({.request = std::move(rows).and_then(to_put),
@@ -167,7 +167,7 @@ private:
 
   caf::response_promise pass_on(front_order order) {
     if (!target_.queue)
-      order.request = tl::make_unexpected(target_.queue.error());
+      order.request = std::unexpected(target_.queue.error());
     if (order.request)
       order.request->queue = *target_.queue;
     auto promise = self_->make_response_promise();
@@ -219,9 +219,10 @@ public:
 
   [[nodiscard]] actors::front_target
   target(const expected<subscription>& queue) const {
-    return {.client = client_,
-            .queue = queue.map([](const auto& valid) { return valid.name; }),
-            .timeout = timeout_};
+    return {
+      .client = client_,
+      .queue = queue.transform([](const auto& valid) { return valid.name; }),
+      .timeout = timeout_};
   }
 
 private:
@@ -245,7 +246,7 @@ expected<front_node> front_node::open(caf::actor_system& host,
                   "a front node's lost_after must be at least 2s, because a "
                   "service sends one heartbeat a second");
   return actors::check_services(settings.services, settings.access)
-    .map([&](const auto& addresses) {
+    .transform([&](const auto& addresses) {
       actors::make_node_messages_known();
       return front_node{std::make_shared<body>(host, settings, addresses)};
     });

@@ -41,7 +41,7 @@ expected<std::string> front_reply::read() const {
   const bool is_known_code = code <= static_cast<int>(errc::refused);
   const bool is_known_fate = what == kind::failed
                              && fate <= static_cast<int>(request_fate::ended);
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{is_known_code ? static_cast<errc>(code) : errc::job_failed, text}
       .with_native(native)
       .with_fate(is_known_fate ? static_cast<request_fate>(fate)

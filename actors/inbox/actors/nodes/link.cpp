@@ -135,7 +135,7 @@ private:
       if (auto d = rows_.read(o))
         jobs.push_back(std::move(*d));
       else
-        ends_->put({o.call, tl::make_unexpected(d.error()), stop_reason::none});
+        ends_->put({o.call, std::unexpected(d.error()), stop_reason::none});
     }
     if (!jobs.empty())
       line_->run(std::move(jobs));

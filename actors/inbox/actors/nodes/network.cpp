@@ -94,9 +94,9 @@ expected<std::uint16_t> network::publish(const node_gate& gate,
 }
 
 /// Does what CAF's `remote_actor` does, which has no timeout.
-tl::expected<node_gate, caf::error> network::handshake(const std::string& host,
-                                                       std::uint16_t port,
-                                                       duration timeout) {
+std::expected<node_gate, caf::error> network::handshake(const std::string& host,
+                                                        std::uint16_t port,
+                                                        duration timeout) {
   const auto middleman = has_tls_ ? system_.openssl_manager().actor_handle()
                                   : system_.middleman().actor_handle();
   node_gate gate;
@@ -116,14 +116,14 @@ tl::expected<node_gate, caf::error> network::handshake(const std::string& host,
       },
       [&](const caf::error& why) { error = why; });
   if (!gate)
-    return tl::make_unexpected(std::move(error));
+    return std::unexpected(std::move(error));
   return gate;
 }
 
 expected<node_gate> network::find(const std::string& host, std::uint16_t port,
                                   duration timeout) {
   if (auto there = reach(host, port, 5s); !there)
-    return tl::make_unexpected(there.error());
+    return std::unexpected(there.error());
   auto found = handshake(host, port, timeout);
   if (found)
     return std::move(*found);

@@ -28,7 +28,7 @@ public:
                            duration timeout = 10s);
 
 private:
-  tl::expected<node_gate, caf::error>
+  std::expected<node_gate, caf::error>
   handshake(const std::string& host, std::uint16_t port, duration timeout);
 
   bool has_tls_;

@@ -71,7 +71,7 @@ expected<both_settings> read_node_group(const caf::actor_system_config& config,
     group.refuse(required, required
                              + std::string{" is not set; pass --inbox.nodes."}
                              + required);
-  return group.finish().map([&read] { return std::move(read); });
+  return group.finish().transform([&read] { return std::move(read); });
 }
 
 } // namespace
@@ -93,13 +93,12 @@ node_options::node_options(caf::actor_system_config& config,
 }
 
 expected<front_node_settings> node_options::front() const {
-  return read_node_group(*config_, "services").map([](both_settings read) {
-    return std::move(read.front);
-  });
+  return read_node_group(*config_, "services")
+    .transform([](both_settings read) { return std::move(read.front); });
 }
 
 expected<node_port_settings> node_options::port() const {
-  return read_node_group(*config_, "port").map([](both_settings read) {
+  return read_node_group(*config_, "port").transform([](both_settings read) {
     return std::move(read.port);
   });
 }

@@ -76,11 +76,11 @@ expected<node_port> node_port::open(node_port_settings settings) {
                       "access.tls, or listen on 127.0.0.1 only");
   if (const auto& tls = settings.access.tls)
     if (auto good = actors::check_files(*tls); !good)
-      return tl::make_unexpected(good.error());
+      return std::unexpected(good.error());
   settings.lost_after = std::min(settings.lost_after, max_delay);
   auto made = std::make_shared<body>(settings);
   return made->in.publish(made->gate, settings.address, settings.port)
-    .map([&](std::uint16_t port) {
+    .transform([&](std::uint16_t port) {
       made->port = port;
       warn_of_exposure(settings, made->sink);
       return node_port{made};
@@ -95,10 +95,10 @@ expected<void>
 node_port::add_offers(const pool& database,
                       std::vector<detail::offered_queue> queues) const {
   if (!database.to)
-    return tl::make_unexpected(database.to.error());
+    return std::unexpected(database.to.error());
   for (const auto& offered : queues)
     if (!offered.queue)
-      return tl::make_unexpected(offered.queue.error());
+      return std::unexpected(offered.queue.error());
   for (auto& offered : queues)
     actors::tell_anonymously(
       body_->desk,

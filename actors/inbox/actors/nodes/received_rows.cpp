@@ -39,7 +39,7 @@ expected<shared_statements> received_rows::describe(const call_order& order) {
     if (sent.counts_from_zero)
       spec.attempts_from = 0;
   }
-  return table::make(std::move(spec)).map([&](table made) {
+  return table::make(std::move(spec)).transform([&](table made) {
     subscription queue{order.queue, std::move(made), {}};
     // The service knows the timeout, and sends a stop order when it passes.
     queue.settings.timeout = {};
@@ -55,7 +55,7 @@ expected<shared_delivery> received_rows::read(const call_order& order) {
   claimed_rows rows;
   rows.rows = to_row(order.row).set();
   rows.claimed_at = host_now();
-  return delivery::from_row(*of, rows, 0, order.call).map([](delivery d) {
+  return delivery::from_row(*of, rows, 0, order.call).transform([](delivery d) {
     return std::make_shared<const delivery>(std::move(d));
   });
 }

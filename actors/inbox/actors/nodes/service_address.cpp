@@ -36,12 +36,12 @@ check_services(const std::vector<std::string>& addresses,
     return refuse(errc::invalid_setting, "no service address is configured");
   if (access.tls)
     if (auto good = check_files(*access.tls); !good)
-      return tl::make_unexpected(good.error());
+      return std::unexpected(good.error());
   std::vector<service_address> all;
   for (const auto& text : addresses) {
     auto address = read_address(text);
     if (!address)
-      return tl::make_unexpected(address.error());
+      return std::unexpected(address.error());
     all.push_back(std::move(*address));
   }
   return all;

@@ -32,7 +32,7 @@ struct service_connection {
                       duration timeout) {
     return peer.emplace(tls)
       .find(host, port, timeout)
-      .map([this](node_gate found) { gate = std::move(found); });
+      .transform([this](node_gate found) { gate = std::move(found); });
   }
 
   void close() {

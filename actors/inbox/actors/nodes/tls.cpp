@@ -9,7 +9,8 @@ namespace inbox::actors {
 
 namespace {
 
-tl::unexpected<failure> refuse_file(const char* what, const std::string& file) {
+std::unexpected<failure> refuse_file(const char* what,
+                                     const std::string& file) {
   std::string why(256, '\0');
   ERR_error_string_n(ERR_get_error(), why.data(), why.size());
   ERR_clear_error();

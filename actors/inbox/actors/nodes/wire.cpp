@@ -58,8 +58,8 @@ handled call_answer::read() const {
     return answer;
   failure failed{static_cast<errc>(error), why};
   if (answer.reason().empty())
-    return tl::make_unexpected(std::move(failed));
-  return tl::make_unexpected(std::move(failed).caused_by(
+    return std::unexpected(std::move(failed));
+  return std::unexpected(std::move(failed).caused_by(
     std::make_exception_ptr(inbox::detail::remote_exception{answer.reason()})));
 }
 

@@ -151,14 +151,14 @@ std::string worker_node::name_of(const expected<subscription>& queue) {
 
 expected<void> worker_node::start() {
   if (body_->refused)
-    return tl::make_unexpected(*body_->refused);
+    return std::unexpected(*body_->refused);
   const auto& how = body_->work->settings;
   if (!how.services.empty() && body_->work->handlers.empty()
       && body_->work->async_handlers.empty())
     return refuse(errc::invalid_setting, "the node serves no queue");
   const auto all = actors::check_services(how.services, how.access);
   if (!all)
-    return tl::make_unexpected(all.error());
+    return std::unexpected(all.error());
   if (!body_->system) {
     actors::make_node_messages_known();
     body_->system.emplace();

@@ -58,7 +58,7 @@ private:
                     [open = on_] { open->interrupt(); });
     if (line_->cut.stop_requested())
       return refuse(errc::closed, "the service has stopped");
-    return on_->open(settings_.channels.channels()).map([this] {
+    return on_->open(settings_.channels.channels()).transform([this] {
       settings_.own->clear();
       line_->connected = true;
       heard_ = steady_now(self_);
@@ -76,7 +76,7 @@ private:
   expected<void> hear() {
     auto come = on_->wait(std::min(settings_.quiet, shortage_interval));
     if (!come)
-      return tl::make_unexpected(come.error());
+      return std::unexpected(come.error());
     if (!come->empty())
       heard_ = steady_now(self_);
     std::erase_if(
@@ -88,7 +88,7 @@ private:
   expected<void> check_life() {
     if (steady_now(self_) < heard_ + settings_.quiet)
       return {};
-    return on_->probe({}, {}).map(
+    return on_->probe({}, {}).transform(
       [this](const auto&) { heard_ = steady_now(self_); });
   }
 

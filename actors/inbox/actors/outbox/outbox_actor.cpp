@@ -78,7 +78,7 @@ private:
     return [task = std::move(task), settings = settings_](connection* database,
                                                           const failure* why) {
       auto page = database ? task->read(*database, settings->outbox.clock())
-                           : tl::make_unexpected(*why);
+                           : std::unexpected(*why);
       settings->run_sender([task, page = std::move(page),
                             options = settings->outbox,
                             stop = settings->stopping] {
@@ -173,7 +173,7 @@ private:
                                  settings->outbox.clock());
       };
       fault_point("handled");
-      auto result = database ? write() : tl::make_unexpected(*why);
+      auto result = database ? write() : std::unexpected(*why);
       fault_point("marked");
       tell_anonymously(
         me, marks_written{.marks = marks, .result = std::move(result)});

@@ -47,7 +47,7 @@ expected<value> check_recorded(expected<value> id) {
 
 } // namespace
 
-tl::unexpected<failure> no_outbox_database(std::string_view name) {
+std::unexpected<failure> no_outbox_database(std::string_view name) {
   return refuse(errc::not_recorded,
                 "the outbox has no database yet, so \"" + std::string{name}
                   + "\" cannot be recorded; call outbox::open");
@@ -138,7 +138,7 @@ expected<void> outbox_client::publish(const shared_records& table,
   const auto sent = prepare_for_record(*table, message);
   auto id = check_recorded(record(*table, *sent));
   if (!id || settings_.outbox.sink) // the relay sends it, in its turn
-    return id.map([](const value&) {});
+    return id.transform([](const value&) {});
   link_to_record(*table, *sent, *id);
   return conclude(table, std::move(*id), destination, destination(*sent));
 }
@@ -154,7 +154,7 @@ outbox_client::stage(const shared_records& table, const outgoing& message,
     .record_writer = writer_,
     .record_id = [table](expected<std::vector<row_id>> ids) {
       if (!ids && ids.error().is_outcome_unknown())
-        return expected<value>{tl::make_unexpected(ids.error())};
+        return expected<value>{std::unexpected(ids.error())};
       return check_recorded(
         std::move(ids).and_then(std::bind_front(&records::id_from, table)));
     }};
@@ -222,7 +222,7 @@ expected<records::state> outbox_client::check(const shared_records& table,
   auto state = found ? std::move(*found) : pool_->run(look_up, time_limit);
   const auto is_copy = pending.wait(time_limit);
   if (!is_copy || !*is_copy)
-    return is_copy ? tl::make_unexpected(is_copy->error())
+    return is_copy ? std::unexpected(is_copy->error())
                    : no_connection_within(time_limit);
   const bool is_waiting = state == records::state::waiting;
   if (!**is_copy)
@@ -268,19 +268,19 @@ expected<std::uint64_t> outbox_client::run_task(resend_task task,
       return task.read(database, outbox.clock());
     });
     if (!page)
-      return tl::make_unexpected(page.error());
+      return std::unexpected(page.error());
     report = task.send(*page, policy, outbox.log, stopping_.get_token());
     sent += report.sent;
     actor_->send(mark_records{
       {.table = task.table(), .kind = event::ack, .ids = report.processed}});
     if (report.fatal)
-      return tl::make_unexpected(*report.fatal);
+      return std::unexpected(*report.fatal);
     if (!report.trouble)
       continue;
     if (keeps_trying)
       continue_in_background(std::move(task), report);
     else if (policy.on_rejection() == unsent::fail)
-      return tl::make_unexpected(*report.trouble);
+      return std::unexpected(*report.trouble);
     else
       outbox.log(
         {.level = log_level::warning,

@@ -92,6 +92,6 @@ private:
 };
 
 /// The failure of an outbox that has not been given its database yet.
-tl::unexpected<failure> no_outbox_database(std::string_view name);
+std::unexpected<failure> no_outbox_database(std::string_view name);
 
 } // namespace inbox::actors

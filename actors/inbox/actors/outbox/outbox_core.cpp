@@ -80,7 +80,7 @@ expected<void> outbox_core::open(pool source) {
         !ready)
       invalid_ = ready.error();
   if (invalid_)
-    return tl::make_unexpected(*invalid_);
+    return std::unexpected(*invalid_);
   source_ = std::move(source);
   if (settings_.keep) { // also without a service
     standalone_ = std::make_shared<standalone>(*this, *source_->to);
@@ -116,22 +116,22 @@ expected<void> outbox_core::prepare(tracked_name& name,
   const auto delay = settings_.sink ? duration::zero() : settings_.resend_after;
   return records::make(name.queue, *source.to, delay, settings_.relaying.source,
                        settings_.when == processed::when_handled)
-    .map([&name](records made) {
+    .transform([&name](records made) {
       name.table.store(std::make_shared<const records>(std::move(made)));
     });
 }
 
 expected<void> outbox_core::check() const {
   if (const std::lock_guard lock{mutex_}; invalid_)
-    return tl::make_unexpected(*invalid_);
+    return std::unexpected(*invalid_);
   for (const auto& name : settings_.republished)
     if (auto known = find(name); !known)
-      return tl::make_unexpected(known.error());
+      return std::unexpected(known.error());
   for (const auto& name : names_->all())
     if (const auto& table = name.queue.description;
         settings_.relay && !settings_.sink
         && !table.has(column_role::retry_after))
-      return tl::make_unexpected(
+      return std::unexpected(
         failure{errc::declaration,
                 "a relay must know which messages are being sent or were sent "
                 "recently; give the records a retry_after column"}

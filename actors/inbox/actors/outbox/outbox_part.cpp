@@ -74,7 +74,7 @@ expected<void> outbox_part::check() {
     const auto& name = tracked.queue.name;
     if (const auto* target = router_.table_for(name);
         target && !target->has(column_role::headers))
-      return tl::make_unexpected(
+      return std::unexpected(
         failure{errc::missing_role,
                 "the outbox tracks \"" + name
                   + "\", but handlers cannot identify the record they "
@@ -85,7 +85,7 @@ expected<void> outbox_part::check() {
   for (const auto& declared : queues_.all())
     if (std::holds_alternative<workflow_handler>(declared.target)
         && core_->names()->find(declared.queue.group()))
-      return tl::make_unexpected(
+      return std::unexpected(
         failure{errc::declaration,
                 "the outbox would send a workflow's message again while that "
                 "workflow waits, and so start it twice; mark records as "
@@ -201,7 +201,7 @@ expected<void> outbox_part::resending_part::start() {
 
 expected<void> outbox_part::resending_part::republish() const {
   return outbox_.client_->republish(outbox_.router_.as_publisher(), true)
-    .map([this](std::uint64_t sent) {
+    .transform([this](std::uint64_t sent) {
       if (sent > 0)
         outbox_.settings_.log(
           {.level = log_level::info,
@@ -222,7 +222,7 @@ expected<void> outbox_part::resending_part::start_relay() {
   return relay_->check()
     .and_then([this] { return relay_->connect(); })
     .and_then([this] { return relay_->start(); })
-    .map([&] {
+    .transform([&] {
       const std::lock_guard lock{mutex_};
       relays_ = std::move(relays);
     });

@@ -16,7 +16,7 @@ expected<std::uint64_t> forget_seen(connection& on, const dialect& speaks,
   while (std::chrono::steady_clock::now() < end) {
     const auto some = store::delete_older({on, speaks, described}, before);
     if (!some && some.error().code() != errc::schema)
-      return tl::make_unexpected(some.error());
+      return std::unexpected(some.error());
     if (some.value_or(0) == 0)
       break;
     gone += *some;
@@ -36,7 +36,8 @@ expected<std::uint64_t> prune_outbox(connection& database, const dialect& sql,
       break;
     const auto some = name->prune(database, before);
     if (gone)
-      gone = some.map([&gone](std::uint64_t count) { return *gone + count; });
+      gone = some.transform(
+        [&gone](std::uint64_t count) { return *gone + count; });
   }
   return gone;
 }

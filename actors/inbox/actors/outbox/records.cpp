@@ -44,12 +44,14 @@ bool is_same(const value_view& kept, std::string_view payload) {
 expected<records> records::make(subscription of, shared_database in,
                                 duration resend_after, std::string source,
                                 bool waits_for_handler) {
-  return in->speaks().records(of.description).map([&](record_statements by) {
-    records made{std::move(of), in, std::move(by), resend_after,
-                 std::move(source)};
-    made.waits_for_handler_ = waits_for_handler;
-    return made;
-  });
+  return in->speaks()
+    .records(of.description)
+    .transform([&](record_statements by) {
+      records made{std::move(of), in, std::move(by), resend_after,
+                   std::move(source)};
+      made.waits_for_handler_ = waits_for_handler;
+      return made;
+    });
 }
 
 void records::add_check(outgoing& message) const {
@@ -82,7 +84,7 @@ std::optional<value> records::read_id(std::string_view header) const {
 expected<execution> records::run(connection& on, const statement& s,
                                  std::span<const value> ids,
                                  time_point now) const {
-  return execute(on, s, of_, ids, now).map_error([this](failure why) {
+  return execute(on, s, of_, ids, now).transform_error([this](failure why) {
     return std::move(why).on_table(of_.description.name().qualified());
   });
 }
@@ -111,7 +113,7 @@ expected<value> records::add(connection& on, const outgoing& message,
       return inbox::run(on, made.front());
     })
     .and_then(std::bind_front(&records::id_from, this))
-    .map_error([this](failure why) {
+    .transform_error([this](failure why) {
       return of_insert(std::move(why), of_.description);
     });
 }
@@ -121,7 +123,7 @@ expected<records::state> records::look(connection& on, const value& id,
                                        time_point now) const {
   if (has_custom(event::fetch))
     return read_custom(on, event::fetch, {&id, 1}, now)
-      .map([](const shared_rows& found) {
+      .transform([](const shared_rows& found) {
         return found->size() > 0 ? state::waiting : state::processed;
       });
   const bool marks = of_.description.has(column_role::processed_at);
@@ -131,7 +133,7 @@ expected<records::state> records::look(connection& on, const value& id,
     return found.error().code() == errc::wrong_type
                || found.error().native().starts_with("22")
              ? expected<state>{state::unknown}
-             : tl::make_unexpected(found.error());
+             : std::unexpected(found.error());
   if (found->rows->size() == 0)
     return marks ? state::unknown : state::processed;
   if (!is_same(found->rows->at(0, 1), payload))
@@ -153,7 +155,7 @@ expected<void> records::mark(connection& on, std::span<const value> ids,
   for (const auto& size : by_.mark)
     for (; ids.size() >= size.ids; ids = ids.subspan(size.ids))
       if (auto done = run(on, size.text, ids.first(size.ids), now); !done)
-        return tl::make_unexpected(std::move(done.error()));
+        return std::unexpected(std::move(done.error()));
   return {};
 }
 
@@ -168,7 +170,7 @@ expected<shared_rows> records::read_custom(connection& on, event what,
   const auto* query = std::get_if<rows_query>(&custom(what)->query);
   if (!query)
     return run(on, by_.custom.at(what).front(), ids, now)
-      .map([](execution found) { return std::move(found.rows); });
+      .transform([](execution found) { return std::move(found.rows); });
   event_request request{.group = name(), .now = now, .ids = ids};
   return inbox::detail::call_in_transaction(on, *query, request);
 }
@@ -181,7 +183,7 @@ expected<void> records::run_custom(connection& on, event how, const value& id,
   return store::transact(on, [&]() -> expected<void> {
     for (const auto& s : by_.custom.at(how))
       if (auto done = run(on, s, {&id, 1}, now); !done)
-        return tl::make_unexpected(std::move(done.error()));
+        return std::unexpected(std::move(done.error()));
     return {};
   });
 }
@@ -192,7 +194,7 @@ expected<outgoing> records::message_in(const row& record, const value_view& id,
   auto headers = parse_headers(
     cell_of(record, t, column_role::headers).as_text().value_or(""));
   if (!headers)
-    return tl::make_unexpected(headers.error());
+    return std::unexpected(headers.error());
   for (const auto& column : t.columns())
     if (column.is_header)
       if (auto text = header_text(column, cell_named(record, column.name)))
@@ -231,9 +233,9 @@ expected<record_page> records::read_one(connection& on, const value& id,
   if (found && found->rows->size() > 0)
     page.records.push_back({id, message_in({found->rows, 0}, id, now)});
   else if (!found && found.error().code() == errc::too_large)
-    page.records.push_back({id, tl::make_unexpected(found.error())});
+    page.records.push_back({id, std::unexpected(found.error())});
   else if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   return page;
 }
 
@@ -251,7 +253,7 @@ expected<record_page> records::read_page(connection& on,
   const auto ids = after ? run(on, by_.next, {&*after, 1}, due_by)
                          : run(on, by_.first, {}, due_by);
   if (!ids)
-    return tl::make_unexpected(ids.error());
+    return std::unexpected(ids.error());
   record_page page;
   std::size_t read = 0;
   for (std::size_t bytes = 0;
@@ -274,7 +276,7 @@ expected<record_page> records::read_page(connection& on,
 expected<record_page> records::recover(connection& on, time_point now) const {
   const auto found = read_custom(on, event::recover, {}, now);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto& t = of_.description;
   record_page page;
   for (std::size_t i = 0; i < (*found)->size(); ++i) {
@@ -298,7 +300,7 @@ expected<std::uint64_t> records::prune(connection& on,
                             return std::chrono::steady_clock::now() < until;
                           }});
   if (!done || done->why)
-    return tl::make_unexpected(done ? *done->why : done.error());
+    return std::unexpected(done ? *done->why : done.error());
   return done->rows;
 }
 

@@ -38,7 +38,7 @@ handled not_sent() {
 /// every batch, and a batch of such records would look like a lasting outage.
 handled postpone(const delivery& record, const send_result& result) {
   if (!record.of().description.has(column_role::retry_after))
-    return tl::make_unexpected(postponed(result.reason, result.retry_after));
+    return std::unexpected(postponed(result.reason, result.retry_after));
   return snooze(result.retry_after, result.reason);
 }
 
@@ -47,7 +47,7 @@ handled postpone(const delivery& record, const send_result& result) {
 handled retry_record(const delivery& record, const send_result& result,
                      const outbox_settings& how) {
   if (!record.of().description.has(column_role::retry_after))
-    return tl::make_unexpected(
+    return std::unexpected(
       with_wait({errc::busy, result.reason}, result.retry_after));
   const auto wait = how.sink
                       ? message_backoff.delay(record.attempt().value_or(1), 0)
@@ -68,7 +68,7 @@ relay::send(std::span<const std::shared_ptr<const delivery>> records,
   for (std::size_t at = 0; at < records.size(); ++at) {
     auto message = relayed_message(*records[at], settings_);
     if (!message) {
-      answers[at] = tl::make_unexpected(message.error());
+      answers[at] = std::unexpected(message.error());
     } else if (settings_.sink && message->delay > duration::zero()
                && records[at]->of().description.has(column_role::retry_after)) {
       answers[at] = snooze(message->delay); // brokers have no delays
@@ -265,12 +265,12 @@ expected<void> check_relay(const subscription& of, const outbox_settings& how) {
   if (how.when == processed::when_sent
       || of.description.has(column_role::retry_after))
     return {};
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::declaration, "a relay must know when it last sent an unprocessed "
                        "record; give the records a retry_after column, or mark "
                        "them as processed when they are sent"}
-                               .in_subscription(of.name)
-                               .on_table(of.description.name().qualified()));
+                           .in_subscription(of.name)
+                           .on_table(of.description.name().qualified()));
 }
 
 } // namespace inbox::actors

@@ -42,12 +42,12 @@ claim_surveyor::prepare(const store::executor& tables,
                                               survey.from.front().priority);
   }
   if (!priorities)
-    return tl::make_unexpected(priorities.error());
+    return std::unexpected(priorities.error());
   if (queue.settings.ordered_by_key && tables.sql.name() == "postgres")
     if (const auto raised = floor_.run(tables, survey.highest_id,
                                        std::chrono::steady_clock::now());
         !raised)
-      return tl::make_unexpected(raised.error());
+      return std::unexpected(raised.error());
   return claims::marks_found{.priorities = std::move(*priorities),
                              .floor = floor_.floor(),
                              .read_at = clock_()};
@@ -71,7 +71,7 @@ claim_surveyor::read(connection& database, const claims::mark_survey& survey) {
   for (const auto& from : survey.from) {
     const auto first = store::find_first_waiting(tables, from, filter);
     if (!first)
-      return {.found = tl::make_unexpected(first.error()),
+      return {.found = std::unexpected(first.error()),
               .cost = survey_cost_.cost()};
     found->first.push_back(*first);
   }
@@ -83,12 +83,12 @@ expected<std::uint32_t>
 claim_surveyor::count_unindexed(connection& database) const {
   const auto has_index = has_turn_index(database, *queue_->turns());
   if (!has_index)
-    return tl::make_unexpected(has_index.error());
+    return std::unexpected(has_index.error());
   if (*has_index)
     return 0;
   return store::count_unfinished({database, database_->speaks(), queue_->of()},
                                  claims::key_scan::most_unindexed_jobs + 1)
-    .map([](std::uint32_t jobs) { return std::max(jobs, 1U); });
+    .transform([](std::uint32_t jobs) { return std::max(jobs, 1U); });
 }
 
 claims::answer<claims::keys_found>
@@ -97,7 +97,7 @@ claim_surveyor::read(connection& database, const claims::key_scan& scan) {
   scan_cost_.start(database);
   const auto unindexed = scan.checks_index ? count_unindexed(database) : 0;
   if (!unindexed)
-    return {.found = tl::make_unexpected(unindexed.error())};
+    return {.found = std::unexpected(unindexed.error())};
   claims::keys_found found{.unindexed_jobs = *unindexed};
   if (*unindexed > key_scan::most_unindexed_jobs)
     return {.found = std::move(found)};
@@ -118,7 +118,7 @@ claim_surveyor::read(connection& database, const claims::key_scan& scan) {
       {.key = turns.takes_arrays ? value{turn_key_text(after)} : after,
        .jobs = rows}));
   if (!jobs)
-    return {.found = tl::make_unexpected(jobs.error())};
+    return {.found = std::unexpected(jobs.error())};
   found.keys = claims::group_by_key(
     *jobs->rows, claims::position_columns::of_scan(queue_->description()));
   if (jobs->rows->size() >= rows)
@@ -138,7 +138,7 @@ claim_surveyor::read(connection& database,
                           turns.takes_arrays ? arrays_of_turns(preview.turns)
                                              : values_of_turn(turn));
     if (!jobs)
-      return {.found = tl::make_unexpected(jobs.error())};
+      return {.found = std::unexpected(jobs.error())};
     std::ranges::move(claims::group_by_key(*jobs->rows, columns),
                       std::back_inserter(found));
     if (turns.takes_arrays)

@@ -12,7 +12,7 @@ void direct_claims::send(std::vector<shared_turn> turns,
     const auto since = instant::clock::now();
     auto claim = link != nullptr ? claim_directly(
                    {*link, self.database->speaks(), queue}, turns, self.clock())
-                                 : tl::make_unexpected(*why);
+                                 : std::unexpected(*why);
     const claimed done{
       .rows = claim ? static_cast<std::uint32_t>(claim->turns.size()) : 0,
       .is_direct = true};

@@ -110,7 +110,7 @@ private:
         break;
       const auto loaded = load(jobs.first(count), stop);
       if (!loaded || loaded->empty())
-        return loaded.map([](const auto&) {});
+        return loaded.transform([](const auto&) {});
       std::ranges::move(call(*loaded), answers.begin());
       if (std::ranges::any_of(answers.first(count), is_returned)
           || instant::clock::now() > until)
@@ -118,14 +118,14 @@ private:
       jobs = jobs.subspan(count);
       answers = answers.subspan(count);
     }
-    return sizes.map([](const auto&) {});
+    return sizes.transform([](const auto&) {});
   }
 
   /// The jobs with their payloads, up to the first that was deleted.
   expected<std::vector<shared_delivery>>
   load(job_list jobs, const std::stop_token& stop) const {
     return read(jobs, store::read_payloads, stop)
-      .map([jobs](const auto& payloads) {
+      .transform([jobs](const auto& payloads) {
         std::vector<shared_delivery> loaded;
         for (const auto& job : jobs) {
           auto whole = completed(job, payloads);

@@ -34,9 +34,8 @@ private:
                       receiver](connection* database, const failure* why) {
       using answer = decltype(reader->read(*database, request));
       tell_anonymously(
-        receiver,
-        surveyed{database ? reader->read(*database, request)
-                          : answer{.found = tl::make_unexpected(*why)}});
+        receiver, surveyed{database ? reader->read(*database, request)
+                                    : answer{.found = std::unexpected(*why)}});
     };
     tell_anonymously(pool, do_job{.job = job,
                                   .purpose = loan_purpose::quick_claim,

@@ -61,7 +61,7 @@ slot_line schedule_cursor::stored() const {
 
 expected<time_point> schedule_cursor::start(connection& database) const {
   if (auto started = stored().start(database, writer_->now()); !started)
-    return tl::make_unexpected(in_schedule(name(), started.error()));
+    return std::unexpected(in_schedule(name(), started.error()));
   return enqueue_due(database);
 }
 
@@ -69,7 +69,7 @@ expected<time_point> schedule_cursor::enqueue_due(connection& database) const {
   // Schedules run one at a time. This is long enough for another process to
   // take the same slot.
   const store::lock_wait_limit limit{database, 250ms};
-  return advance(database).map_error(
+  return advance(database).transform_error(
     [this](const failure& why) { return in_schedule(name(), why); });
 }
 
@@ -79,16 +79,16 @@ expected<time_point> schedule_cursor::advance(connection& database) const {
     const auto now = writer_->now();
     const auto previous = cursor.begin(database, now);
     if (!previous)
-      return tl::make_unexpected(previous.error());
+      return std::unexpected(previous.error());
     if (auto plausible = check_clock(previous->slot, now); !plausible)
-      return tl::make_unexpected(std::move(plausible.error()));
+      return std::unexpected(std::move(plausible.error()));
     const auto slots = due_slots(schedule_.times, previous->slot, now,
                                  schedule_.settings.missed);
     if (slots.empty())
       return schedule_.times.next(now);
     // Another process may take only some of them, so check again afterwards.
     if (auto taken = take_slots(database, cursor, *previous, slots); !taken)
-      return tl::make_unexpected(std::move(taken.error()));
+      return std::unexpected(std::move(taken.error()));
   }
 }
 
@@ -116,7 +116,7 @@ schedule_cursor::take_slots(connection& database, const slot_line& cursor,
     database, queue_, rows_of(queue_, jobs, writer_->now()), move_cursor);
   if (added || lost_race)
     return {};
-  return tl::make_unexpected(added.error());
+  return std::unexpected(added.error());
 }
 
 new_row schedule_cursor::job_for_slot(time_point slot) const {

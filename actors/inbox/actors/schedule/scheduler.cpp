@@ -20,7 +20,7 @@ void scheduler::add(std::string_view times, expected<outgoing> message,
 
 expected<void> scheduler::check() {
   if (invalid_)
-    return tl::make_unexpected(*invalid_);
+    return std::unexpected(*invalid_);
   cursors_.clear();
   std::set<std::string_view> names;
   for (const auto& schedule : declared_) {
@@ -30,7 +30,7 @@ expected<void> scheduler::check() {
                     "two schedules are called \"" + name
                       + "\"; rename one with schedule_settings::name");
     if (auto prepared = prepare(schedule); !prepared)
-      return tl::make_unexpected(in_schedule(name, prepared.error()));
+      return std::unexpected(in_schedule(name, prepared.error()));
   }
   return {};
 }
@@ -86,7 +86,7 @@ expected<void> scheduler::start() {
     if (!next && next.error().code() == errc::busy) // The actor tries again.
       next = context_.settings.clock();
     if (!next)
-      return tl::make_unexpected(next.error());
+      return std::unexpected(next.error());
     settings.schedules.push_back(
       {.next = *next, .run = run, .pool = pool->actor()});
     times.push_back({.name = cursor->name(), .next = *next});

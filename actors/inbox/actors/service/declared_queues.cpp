@@ -114,18 +114,18 @@ declared_queues::find(std::string_view name) const {
 
 expected<void> declared_queues::check() const {
   if (!pool_.to)
-    return tl::make_unexpected(pool_.to.error());
+    return std::unexpected(pool_.to.error());
   if (invalid_)
-    return tl::make_unexpected(*invalid_);
+    return std::unexpected(*invalid_);
   for (const auto& declared : queues_) {
     const auto& settings = declared.queue.settings;
     if (settings.batch > most_layered_rows
         && (!layers_.empty() || key_limits::are_set(settings)))
-      return tl::make_unexpected(failure{
+      return std::unexpected(failure{
         errc::declaration, "a batch has " + std::to_string(most_layered_rows)
                              + " jobs at most if the service has layers, or "
                                "the queue has most_at_once or most_a_minute"}
-                                   .in_subscription(declared.queue.name));
+                               .in_subscription(declared.queue.name));
   }
   return {};
 }
@@ -192,7 +192,7 @@ expected<std::vector<shared_statements>> declared_queues::build() const {
       return build_statements((*pool_.to)->speaks(), declared.queue);
     });
     if (!built)
-      return tl::make_unexpected(built.error());
+      return std::unexpected(built.error());
     all.push_back(*built);
   }
   return all;

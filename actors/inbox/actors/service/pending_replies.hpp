@@ -32,9 +32,9 @@ public:
   template <class Reply, class Self, class Start>
   caf::result<Reply> accept(Self* self, request accepted, Start start) {
     if (auto room = budget_.acquire(accepted.bytes); !room)
-      return Reply{tl::make_unexpected(std::move(room.error()))};
+      return Reply{std::unexpected(std::move(room.error()))};
     const auto fail = [](const failure& why) {
-      return caf::make_message(Reply{tl::make_unexpected(why)});
+      return caf::make_message(Reply{std::unexpected(why)});
     };
     const auto at = entries_.insert(
       entries_.end(), entry{.about = std::move(accepted),

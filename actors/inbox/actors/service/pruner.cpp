@@ -34,7 +34,7 @@ struct prune_task {
     pace.begin_batch(database);
     const auto batch = prune_batch(database, pace);
     const auto pause = pace.end_batch(
-      batch.map([](const pruned_batch& done) { return done.is_full; }),
+      batch.transform([](const pruned_batch& done) { return done.is_full; }),
       interval);
     conflicts = has_prune_conflict(batch) ? conflicts + 1 : 0;
     if (conflicts > 0 && conflicts <= most_quiet_conflicts)
@@ -100,7 +100,7 @@ prune_task reply_prune_task(const dialect& sql, const subscription& queue,
                 position = time_point{}](connection& database,
                                          store::prune_pace&) mutable {
     return store::prune_replies({database, sql, table}, position, clock())
-      .map(to_pruned_batch);
+      .transform(to_pruned_batch);
   };
   return {.subject = "old replies",
           .queue = queue.name,
@@ -112,7 +112,8 @@ prune_task rate_prune_task(const dialect& sql, const subscription& queue) {
   auto batch = [&sql, table = queue.description.name(),
                 rates = store::rate_pruning{}](
                  connection& database, store::prune_pace& pace) mutable {
-    return rates.prune_batch({database, sql, table}, pace).map(to_pruned_batch);
+    return rates.prune_batch({database, sql, table}, pace)
+      .transform(to_pruned_batch);
   };
   return {.subject = "idle rows of inbox_rates",
           .queue = queue.name,
@@ -146,7 +147,7 @@ expected<void> plan_pruning(periodic_part& part, const queue_set& queues,
     auto jobs = inbox::check(queue).and_then(
       [&] { return finished_jobs::make(sql, queue); });
     if (!jobs)
-      return tl::make_unexpected(std::move(jobs.error()));
+      return std::unexpected(std::move(jobs.error()));
     add(queue, job_prune_task(std::move(*jobs), queue, settings.clock));
   }
   return {};

@@ -84,7 +84,7 @@ expected<void> queue_set::start() {
   expected<void> attached;
   for (auto& shard : shards_)
     attached = attached.and_then([&shard] { return shard.attach(); });
-  return begin_claiming(attached).map([&] {
+  return begin_claiming(attached).transform([&] {
     for (auto& shard : shards_) {
       shard.start_lookouts();
       if (listens || declared_.spares_listener())
@@ -185,7 +185,7 @@ queue_settings queue_set::settings_for(std::size_t queue,
 expected<void> queue_set::begin_claiming(expected<void> ready) {
   for (const auto& queue : running_)
     if (auto why = queue->trouble(); why && ready)
-      ready = tl::make_unexpected(
+      ready = std::unexpected(
         std::move(*why).in_subscription(queue->of().name));
   if (!ready)
     context_.end->drain(true);

@@ -40,7 +40,7 @@ expected<void> queue_set::connect() {
   };
   return context_.when_reachable(check_tables)
     .and_then([this] { return open_limits(); })
-    .map_error([this](failure why) {
+    .transform_error([this](failure why) {
       disconnect();
       return why;
     });
@@ -59,7 +59,7 @@ expected<void> queue_set::examine(connection& database, const dialect& assumed,
   if (&actual != &assumed) {
     auto rebuilt = declared_.build();
     if (!rebuilt)
-      return tl::make_unexpected(rebuilt.error());
+      return std::unexpected(rebuilt.error());
     statements_ = std::move(*rebuilt);
   }
   for (const auto& declared : declared_.all())
@@ -78,7 +78,7 @@ expected<void> queue_set::examine(connection& database, const dialect& assumed,
   return check_on(database, actual, watches, statements_,
                   context_.settings.clock,
                   std::bind_front(&queue_set::was_reachable, this))
-    .map([this](start_report report) {
+    .transform([this](start_report report) {
       notes_ = std::move(report.notes);
       const std::lock_guard lock{mutex_};
       clock_skew_ = report.clock_skew;
@@ -97,7 +97,7 @@ expected<void> queue_set::open_limits() {
     const auto scope = context_.when_reachable(
       [&] { return pool().run(find_scope); });
     if (!scope)
-      return tl::make_unexpected(scope.error());
+      return std::unexpected(scope.error());
     // A count in rows would wait for the write lock that its own job holds.
     const bool holds_write_lock
       = source().has_one_writer() && declared.queue.transactional
@@ -111,7 +111,7 @@ expected<void> queue_set::open_limits() {
       return limits->open(context_.system, context_.on_death);
     });
     if (!opened)
-      return tl::make_unexpected(
+      return std::unexpected(
         failure{opened.error().code(),
                 "most_at_once and most_a_minute cannot be enforced: "
                   + opened.error().message()}

@@ -25,7 +25,7 @@ check_channels(const pool& source,
   for (const auto& queue : statements)
     if (auto channel = (*source.to)->speaks().channel(queue->description());
         !channel && source.listen_notify)
-      return tl::make_unexpected(
+      return std::unexpected(
         std::move(channel.error()).in_subscription(queue->of().name));
   return {};
 }
@@ -113,7 +113,7 @@ expected<void> queue_shard::subscribe_to_broker() {
                 table = broker.messages()->name()](const std::string& name) {
                  added->notify({.to = table, .groups = {name}});
                })
-    .map([this](std::shared_ptr<void> made) {
+    .transform([this](std::shared_ptr<void> made) {
       subscriptions_.push_back(std::move(made));
     });
 }

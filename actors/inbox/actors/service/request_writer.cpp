@@ -30,7 +30,7 @@ private:
 
 void request_writer::write(expected<staged_message> staged, callback done) {
   if (!staged)
-    return done(tl::make_unexpected(std::move(staged.error())));
+    return done(std::unexpected(std::move(staged.error())));
   if (!staged->queue)
     return run_user_code(
       [send = std::move(staged->send)](callback sent) { sent(send()); },
@@ -40,10 +40,10 @@ void request_writer::write(expected<staged_message> staged, callback done) {
      record_id = std::move(staged->record_id),
      next = std::move(staged->forward)](expected<std::vector<row_id>> ids) {
       if (!record_id)
-        return done(ids.map([](const auto&) {}));
+        return done(ids.transform([](const auto&) {}));
       const auto id = record_id(std::move(ids));
       if (!id || !next)
-        return done(id.map([](const auto&) {}));
+        return done(id.transform([](const auto&) {}));
       self->run_user_code(
         [self, next, id](callback sent) {
           self->forward(next(*id), std::move(sent));
@@ -84,7 +84,7 @@ void request_writer::batch_through_layers(const outgoing& message,
       if (!joined)
         return refuse(errc::closed, "with batches_through_layers, a layer must "
                                     "pass a message on before it returns");
-      return self->stage(passed).map([&](staged_message staged) {
+      return self->stage(passed).transform([&](staged_message staged) {
         self->write(std::move(staged),
                     std::bind_front(&joined_result::add, joined));
       });
@@ -99,7 +99,7 @@ void request_writer::run_user_code(std::function<void(callback)> work,
                                     done = std::move(done)] {
     // The message's record may be committed, and then it is sent later.
     if (self->is_closed_)
-      return done(tl::make_unexpected(stopped_during_request()));
+      return done(std::unexpected(stopped_during_request()));
     work(done);
   });
   if (!posted)

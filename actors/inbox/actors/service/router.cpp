@@ -12,7 +12,7 @@ namespace inbox::actors {
 
 namespace {
 
-tl::unexpected<failure> no_route(std::string_view name) {
+std::unexpected<failure> no_route(std::string_view name) {
   return refuse(errc::no_route,
                 "no route maps the name \"" + std::string{name}
                   + "\" to a table; add one with service::route before "
@@ -82,7 +82,7 @@ private:
     return writer
       ->add_and_wait(queue, target,
                      rows_of(queue, {&job, 1}, writer->jobs().now()))
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 };
 
@@ -146,7 +146,7 @@ expected<subscription> router::queue_for(std::string name,
 
 expected<void> router::check() {
   if (invalid_)
-    return tl::make_unexpected(*invalid_);
+    return std::unexpected(*invalid_);
   return {};
 }
 

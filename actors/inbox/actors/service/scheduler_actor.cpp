@@ -85,10 +85,10 @@ private:
     auto job = [me = scheduler_actor{self_}, schedule,
                 run = settings_.schedules[schedule].run](connection* database,
                                                          const failure* why) {
-      tell_anonymously(me, schedule_ran{.schedule = schedule,
-                                        .next = database
-                                                  ? run(*database)
-                                                  : tl::make_unexpected(*why)});
+      tell_anonymously(me,
+                       schedule_ran{.schedule = schedule,
+                                    .next = database ? run(*database)
+                                                     : std::unexpected(*why)});
     };
     tell(self_, pool_of(schedule), do_job{.job = std::move(job)});
   }

@@ -12,7 +12,7 @@ expected<void> send_by(const Publisher& to, const outgoing& message) {
   try {
     return to(message);
   } catch (...) {
-    return tl::make_unexpected(inbox::detail::exception_failure(
+    return std::unexpected(inbox::detail::exception_failure(
       errc::handler_failed, "the publisher threw: "));
   }
 }

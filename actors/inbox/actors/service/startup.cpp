@@ -53,8 +53,7 @@ void note(std::vector<std::string>& notes, const finding& f) {
 expected<void> judge(const findings& found, std::vector<std::string>& notes) {
   for (const auto& f : found)
     if (f.how == finding::level::fault)
-      return tl::make_unexpected(
-        failure{errc::schema, sentence_of(f)}.at(f.check));
+      return std::unexpected(failure{errc::schema, sentence_of(f)}.at(f.check));
   for (const auto& f : found)
     note(notes, f);
   return {};
@@ -68,7 +67,7 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
                                    std::vector<std::string>& notes) {
   auto seen = examine(on, queue->of());
   if (!seen)
-    return tl::make_unexpected(seen.error());
+    return std::unexpected(seen.error());
   if (auto good = judge(seen->found, notes); !good)
     return good;
   if (reads_rows)
@@ -81,7 +80,7 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
       || seen->of.description.id().type != queue->description().id().type) {
     auto again = speaks.build(seen->of);
     if (!again)
-      return tl::make_unexpected(again.error());
+      return std::unexpected(again.error());
     queue = std::move(*again);
   }
   if (auto prepared = watches.prepare(on, queue); !prepared)
@@ -95,10 +94,10 @@ expected<void> examine_and_prepare(connection& on, const dialect& speaks,
 
 } // namespace
 
-tl::unexpected<failure> in_queue(failure why, const subscription& queue) {
-  return tl::make_unexpected(std::move(why)
-                               .in_subscription(queue.name)
-                               .on_table(queue.description.name().qualified()));
+std::unexpected<failure> in_queue(failure why, const subscription& queue) {
+  return std::unexpected(std::move(why)
+                           .in_subscription(queue.name)
+                           .on_table(queue.description.name().qualified()));
 }
 
 expected<shared_statements> build_statements(const dialect& speaks,
@@ -147,7 +146,7 @@ check_on(connection& on, const dialect& speaks, pool_watches& watches,
       return in_queue(std::move(served.error()), q->of());
   const auto skew = measure_skew(on, clock);
   if (!skew)
-    return tl::make_unexpected(skew.error());
+    return std::unexpected(skew.error());
   report.clock_skew = *skew;
   for (auto& q : queues)
     if (auto good = fit_to_skew(on, speaks, watches, q, *skew); !good)

@@ -7,7 +7,7 @@
 namespace inbox::actors {
 
 /// Names the queue and its table in a refusal.
-tl::unexpected<failure> in_queue(failure why, const subscription& queue);
+std::unexpected<failure> in_queue(failure why, const subscription& queue);
 
 /// Builds a subscription's statements.
 /// @returns the refusal of `check` or of the dialect, naming the subscription.

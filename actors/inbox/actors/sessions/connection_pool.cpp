@@ -5,7 +5,7 @@
 
 namespace inbox::actors {
 
-tl::unexpected<failure> no_connection_within(duration waited) {
+std::unexpected<failure> no_connection_within(duration waited) {
   return refuse(errc::no_session, "no pooled connection became free within "
                                     + in_words(waited)
                                     + "; increase the pool size");
@@ -62,7 +62,7 @@ connection_pool::take(duration at_most, loan_purpose purpose,
   };
   const std::stop_callback on_stop{stop, interrupt};
   const auto on_refusal = [result](connection*, const failure* why) {
-    result.deliver(tl::make_unexpected(*why));
+    result.deliver(std::unexpected(*why));
   };
   const auto on_loan = [result](connection_loan loan) {
     const bool is_awaited = result.begin();

@@ -16,21 +16,21 @@ session_job job_for(reply<T> result, Work work) {
   return [result = std::move(result),
           work = std::move(work)](connection* database, const failure* why) {
     if (!database)
-      return result.deliver(tl::make_unexpected(*why));
+      return result.deliver(std::unexpected(*why));
     if (!result.begin())
       return;
     try {
       result.finish(work(*database));
     } catch (...) {
       database->roll_back();
-      result.finish(tl::make_unexpected(inbox::detail::exception_failure(
+      result.finish(std::unexpected(inbox::detail::exception_failure(
         errc::handler_failed, "the work on the connection threw: ")));
     }
   };
 }
 
 /// The failure of a request that got no connection in time.
-tl::unexpected<failure> no_connection_within(duration waited);
+std::unexpected<failure> no_connection_within(duration waited);
 
 /// Refuses a write that would wait for the transaction of the handler that this
 /// thread runs, as happens on SQLite.

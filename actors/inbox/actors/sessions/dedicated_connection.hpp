@@ -11,7 +11,7 @@ public:
   expected<void> prepare(const shared_statements&) final { return refused(); }
   trip_result run(const trip&, time_point) final {
     trip_result result;
-    result.session_lost = refused().value();
+    result.session_lost = refused().error();
     return result;
   }
   expected<execution> execute(std::string_view, std::span<const value>) final {
@@ -23,7 +23,7 @@ public:
   expected<time_point> clock() final { return refused(); }
 
 private:
-  static tl::unexpected<failure> refused() {
+  static std::unexpected<failure> refused() {
     return refuse(errc::internal, "this connection runs no queue statements");
   }
 };

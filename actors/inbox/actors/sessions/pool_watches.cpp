@@ -184,7 +184,7 @@ private:
       return;
     const auto is_free = wait_for_table(request);
     if (!is_free && !database_.is_lost())
-      result.claim = tl::make_unexpected(is_free.error());
+      result.claim = std::unexpected(is_free.error());
     else
       claim_again(order, request.locks, result, claim_lock_wait);
   }

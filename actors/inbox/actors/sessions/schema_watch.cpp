@@ -16,7 +16,7 @@ expected<std::optional<failure>> find_claim_blocker(connection& database,
                                                     subscription queue) {
   queue.settings.dead_letter.reset();
   return examine(database, queue)
-    .map([&](const examination& seen) -> std::optional<failure> {
+    .transform([&](const examination& seen) -> std::optional<failure> {
       const auto error = std::ranges::find(seen.found, finding::level::fault,
                                            &finding::how);
       if (error == seen.found.end())
@@ -76,7 +76,7 @@ expected<schema_watch::verdict> schema_watch::check(connection& database,
       && original_->of().dead_letter_table())
     version = read_version(database, scope::both_tables);
   if (!version && database.is_lost())
-    return tl::make_unexpected(version.error());
+    return std::unexpected(version.error());
   if (version && !is_confirmed)
     if (auto seen = reexamine(database, *version); seen || database.is_lost())
       return seen;
@@ -101,11 +101,11 @@ schema_watch::read_version(connection& database, scope tables) const {
   };
   const auto queue = read(original_->description().name());
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   const auto dead = original_->of().dead_letter_table();
   if (!dead || tables == scope::queue_table)
     return table_versions{.queue = *queue, .dead_letter = {}};
-  return read(*dead).map([&](const std::string& version) {
+  return read(*dead).transform([&](const std::string& version) {
     return table_versions{.queue = *queue, .dead_letter = version};
   });
 }
@@ -132,7 +132,7 @@ schema_watch::reexamine(connection& database, const table_versions& version) {
         if (refusal)
           return distrust(std::move(refusal));
         warn(seen.found);
-        return adopt_added_columns(seen, version).map([this] {
+        return adopt_added_columns(seen, version).transform([this] {
           return distrust(std::nullopt);
         });
       });
@@ -148,7 +148,7 @@ schema_watch::accept(const examination& seen, const table_versions& version) {
       || seen.of.moved.columns != verdict_.statements->of().moved.columns) {
     auto rebuilt = dialect_.build(seen.of);
     if (!rebuilt)
-      return tl::make_unexpected(rebuilt.error());
+      return std::unexpected(rebuilt.error());
     verdict_.statements = std::move(*rebuilt);
   }
   verdict_.refusal.reset();
@@ -168,7 +168,7 @@ schema_watch::adopt_added_columns(const examination& seen,
   if (!is_strict_superset(seen.of.moved.columns,
                           verdict_.statements->of().moved.columns))
     return {};
-  return dialect_.build(seen.of).map([&](shared_statements rebuilt) {
+  return dialect_.build(seen.of).transform([&](shared_statements rebuilt) {
     verdict_.statements = std::move(rebuilt);
     version_ = version;
     is_trusted_ = false;

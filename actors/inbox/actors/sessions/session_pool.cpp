@@ -163,7 +163,7 @@ private:
     auto& s = slots_[at];
     if (const auto spare = check_shortage(); !spare)
       return tell(self_, session_pool{self_},
-                  session_opened{at, tl::make_unexpected(spare.error())});
+                  session_opened{at, std::unexpected(spare.error())});
     s.on = settings_.connect ? settings_.connect()
                              : settings_.database->connect();
     const session_place place{

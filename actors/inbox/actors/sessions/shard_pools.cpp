@@ -33,7 +33,7 @@ expected<void> shard_pools::split(const database& source,
   open_shards(source, tables);
   find_unreachable(source.speaks(), tables);
   if (unreachable_.size() == tables.size())
-    return tl::make_unexpected(unreachable_.begin()->second);
+    return std::unexpected(unreachable_.begin()->second);
   return {};
 }
 

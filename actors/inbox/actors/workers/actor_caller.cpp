@@ -93,7 +93,7 @@ private:
       return calls_.finish(number, too_late_to_start());
     auto request = make_request(call);
     if (!request)
-      return calls_.finish(number, tl::make_unexpected(request.error()));
+      return calls_.finish(number, std::unexpected(request.error()));
     if (settings_.timeout != duration::zero())
       call.deadline = arm(steady_now(self_) + settings_.timeout);
     ask(self_, target_.actor, caf::infinite, std::move(*request))
@@ -121,7 +121,7 @@ private:
                           || why == caf::exit_reason::remote_link_unreachable);
     if (!call.is_bounced && !text.ends_with("broken_promise")) {
       last_error_ = text;
-      calls_.finish(number, tl::make_unexpected(to_call_failure(why)));
+      calls_.finish(number, std::unexpected(to_call_failure(why)));
     } else if (health_ != health::ended) {
       fail_soon(call, why);
     } else if (call.is_bounced) {
@@ -225,7 +225,7 @@ private:
       if (call.deadline > now)
         arm(call.deadline);
       else if (call.error)
-        calls_.finish(number, tl::make_unexpected(*call.error));
+        calls_.finish(number, std::unexpected(*call.error));
       else if (health_ == health::silent)
         give_back(number, call);
       else
@@ -245,8 +245,8 @@ private:
     const auto limit = settings_.timeout == duration::zero()
                          ? "the queue's timeout"
                          : in_words(settings_.timeout);
-    calls_.finish(number, tl::make_unexpected(
-                            failed_request("no response within " + limit)));
+    calls_.finish(
+      number, std::unexpected(failed_request("no response within " + limit)));
     // A blocking actor never responds to a probe, so only one that can be
     // replaced gets it.
     if (settings_.suspects

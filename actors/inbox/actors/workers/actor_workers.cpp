@@ -12,7 +12,7 @@ expected<actor_handler> call_factory(const actor_handler& handler) {
   try {
     return handler.factory();
   } catch (...) {
-    return tl::make_unexpected(
+    return std::unexpected(
       inbox::detail::exception_failure(errc::handler_failed, ""));
   }
 }

@@ -69,7 +69,7 @@ expected<handler_client*> handler_pool::lend(const std::stop_token& stop,
   }
 }
 
-tl::unexpected<failure> handler_pool::not_started(const failure& why) const {
+std::unexpected<failure> handler_pool::not_started(const failure& why) const {
   const auto cause = pool_.counters().outage().value_or(why);
   return refuse(errc::not_started,
                 "the handler got no connection for its own queries within "

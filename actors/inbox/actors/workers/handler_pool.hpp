@@ -25,7 +25,7 @@ public:
   void close() { pool_.close(); }
 
 private:
-  tl::unexpected<failure> not_started(const failure& why) const;
+  std::unexpected<failure> not_started(const failure& why) const;
 
   const duration timeout_;
   const std::uint32_t size_;

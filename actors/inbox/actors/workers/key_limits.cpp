@@ -270,7 +270,7 @@ void key_limits::count_starts(connection* database, const failure* why) {
   auto counts = book_.begin_count(steady_clock::now());
   lock.unlock();
   const auto stored = database ? rates_.exchange(*database, counts)
-                               : tl::make_unexpected(*why);
+                               : std::unexpected(*why);
   lock.lock();
   if (database && !database->is_lost() && !std::exchange(is_failing_, !stored)
       && !stored)

@@ -23,8 +23,8 @@ public:
 
   expected<server_facts> open() override {
     if (!locks_)
-      return tl::make_unexpected(locks_.error());
-    return locks().open().map([] { return server_facts{}; });
+      return std::unexpected(locks_.error());
+    return locks().open().transform([] { return server_facts{}; });
   }
   bool is_lost() const noexcept override { return locks().is_lost(); }
   void interrupt() noexcept override {
@@ -77,7 +77,7 @@ expected<void> permits::open(caf::actor_system& system,
                                         .job = job,
                                         .first_delay = lock_check_interval,
                                         .on_death = on_death});
-  return pool_->take(60s).map(
+  return pool_->take(60s).transform(
     [this](connection_loan loan) { pool_->give_back(std::move(loan)); });
 }
 
@@ -91,7 +91,7 @@ void permits::submit(std::function<void(const taker&)> work) {
                                                   const failure* why) {
     work([&](std::span<const std::int64_t> of) {
       if (!borrowed)
-        return noting_failure(tl::make_unexpected(*why));
+        return noting_failure(std::unexpected(*why));
       expected<std::optional<std::int64_t>> taken;
       run(*borrowed, [&](number_locks& locks) { taken = lock_one(locks, of); });
       return noting_failure(taken);

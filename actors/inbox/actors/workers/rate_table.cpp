@@ -9,7 +9,7 @@ namespace inbox::actors {
 expected<bool> rate_table::open(connection& database) {
   auto resolved = store::resolve_for_rates({database, *sql_, *queue_});
   if (!resolved)
-    return tl::make_unexpected(resolved.error());
+    return std::unexpected(resolved.error());
   jobs_ = std::move(*resolved);
   return store::can_count_rates({database, *sql_, jobs_});
 }
@@ -27,7 +27,7 @@ expected<void> rate_table::follow_clock(connection& database) {
     return {};
   const auto time = database.clock();
   if (!time)
-    return tl::make_unexpected(time.error());
+    return std::unexpected(time.error());
   const auto after = std::chrono::steady_clock::now();
   if (*time < to_stored(before) - 10ms || *time > to_stored(after) + 10ms)
     offset_ += *time - to_stored(before + ((after - before) / 2));
@@ -103,7 +103,7 @@ expected<void> rate_table::store_counts(connection& database, key_counts counts,
     {database, *sql_, jobs_}, rows, stamp,
     to_stored(std::chrono::steady_clock::now() - 1s));
   if (!stored)
-    return tl::make_unexpected(stored.error());
+    return std::unexpected(stored.error());
   for (std::size_t at = 0; at < counts.size(); ++at) {
     auto& [key, state, is_stored, has_failed] = counts[at];
     has_failed = false;

@@ -47,7 +47,7 @@ handled outcome_of_failure(const failure& why) {
   if ((why.is_session_lost() && why.code() != errc::timed_out)
       || why.code() == errc::no_session)
     return snooze(1s, waits_for_receiver);
-  return tl::make_unexpected(as_routing_failure(why));
+  return std::unexpected(as_routing_failure(why));
 }
 
 bool was_routed(const delivery& job) {
@@ -65,7 +65,7 @@ expected<void> check_is_in_use(const store::executor& tables,
   const auto has_jobs = store::has_unfinished(
     {tables.database, tables.sql, target});
   if (has_jobs != false)
-    return has_jobs.map([](bool) {});
+    return has_jobs.transform([](bool) {});
   const auto living = store::read_processes(tables).value_or(std::nullopt);
   if (!living || std::ranges::any_of(*living, [&](const auto& process) {
         return serves_queue(process, target);
@@ -93,16 +93,17 @@ public:
     : router_(router), tables_(tables) {}
 
   void add(const delivery& job, handled& answer) {
-    const auto added
-      = parse_routed_request(job.payload())
-          .and_then([&](signal_request request) {
-            return target_of(request, job).map([&](const subscription* target) {
-              requests_.push_back({.job = &job,
-                                   .answer = &answer,
-                                   .target = target,
-                                   .signal = std::move(request.signal)});
-            });
-          });
+    const auto added = parse_routed_request(job.payload())
+                         .and_then([&](signal_request request) {
+                           return target_of(request, job)
+                             .transform([&](const subscription* target) {
+                               requests_.push_back(
+                                 {.job = &job,
+                                  .answer = &answer,
+                                  .target = target,
+                                  .signal = std::move(request.signal)});
+                             });
+                         });
     if (!added)
       answer = outcome_of_failure(added.error());
   }
@@ -128,7 +129,7 @@ private:
       auto queue = standard_queue(request.queue, {},
                                   tables_.of.name->qualified());
       if (!queue)
-        return tl::make_unexpected(queue.error());
+        return std::unexpected(queue.error());
       known = targets_.emplace(request.queue, std::move(*queue)).first;
     }
     // What `send` has queued waits for its service, as it would in a mailbox.
@@ -136,7 +137,7 @@ private:
         || job.partition_key().as_octets().value_or("").starts_with(
           store::mail_partition(store::no_sender, {})))
       return &known->second;
-    return check_is_in_use(tables_, known->second, job).map([&] {
+    return check_is_in_use(tables_, known->second, job).transform([&] {
       used_groups_.insert(request.queue);
       return &std::as_const(known->second);
     });
@@ -202,7 +203,7 @@ private:
                    ? signal_result::too_late
                    : end_late_mail(tables_, sent[at], router_.writer->now());
         if (!result)
-          return tl::make_unexpected(result.error());
+          return std::unexpected(result.error());
       } else if (sent[at].signal->is_message
                  && result == signal_result::too_late) {
         result = refuse(errc::no_such_job,

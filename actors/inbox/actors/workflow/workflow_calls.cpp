@@ -45,8 +45,8 @@ expected<void> check_steps_table(connection& database, const dialect& sql,
   if (read)
     return {};
   if (read.error().is_retryable())
-    return tl::make_unexpected(read.error());
-  return tl::make_unexpected(
+    return std::unexpected(read.error());
+  return std::unexpected(
     failure{errc::schema,
             "workflows need this table: " + read.error().message()
               + "; create it with inbox::migrate, admin::create_tables or the "
@@ -60,7 +60,7 @@ expected<void> check_has_no_actors(connection& database, const dialect& sql,
                                    const subscription& queue) {
   if (!store::holds_actors({database, sql, queue}))
     return {};
-  return tl::make_unexpected(
+  return std::unexpected(
     failure{errc::declaration,
             "the queue holds durable actors, whose states a handler of jobs "
             "would remove; serve it with its inbox::durable, or cancel them"}

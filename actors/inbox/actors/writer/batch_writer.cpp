@@ -91,13 +91,13 @@ batch_writer::add_and_wait(const subscription& queue, const table& target,
                      .on_table(target.name().qualified())};
   };
   return jobs_->may_write()
-    .map_error(naming)
+    .transform_error(naming)
     .and_then([&] { return jobs_->prepare(target, rows, jobs_->now()); })
     .and_then([&](prepared_rows prepared) {
       return write_and_wait(queue, {.queue = nullptr,
                                     .prepared = std::make_shared<prepared_rows>(
                                       std::move(prepared))})
-        .map_error(
+        .transform_error(
           [&](failure why) { return naming(std::move(why).at("insert")); });
     });
 }
@@ -126,14 +126,14 @@ batch_writer::write_and_wait(const subscription& queue,
   const auto first_try = [&](connection& database) -> expected<void> {
     const auto error = write_alone(database, *jobs_, request,
                                    store::brief_lock_wait);
-    return error ? tl::make_unexpected(error->cause) : expected<void>{};
+    return error ? std::unexpected(error->cause) : expected<void>{};
   };
   const auto time_left = std::chrono::ceil<duration>(
     std::min<instant::duration>(request.deadline - instant::clock::now(), 30s));
   auto done = jobs_->pool_of(queue).run(first_try, time_left);
   // SQLite has waited for its one lock as long as it may.
   if (done || done.error().code() != errc::busy || jobs_->has_one_writer())
-    return done.map([&request] { return std::move(request.ids); });
+    return done.transform([&request] { return std::move(request.ids); });
   const auto result
     = std::make_shared<std::promise<expected<std::vector<row_id>>>>();
   // A copy, because a write on an abandoned connection outlives the call.

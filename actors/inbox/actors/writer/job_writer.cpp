@@ -27,10 +27,10 @@ insert_once(connection& on, const std::vector<insertion>& rows,
     std::vector<row_id> ids;
     auto done = first ? first(on) : expected<void>{};
     for (auto r = rows.begin(); done && r != rows.end(); ++r)
-      done = run(on, *r).map([&ids](std::vector<row_id> fresh) {
+      done = run(on, *r).transform([&ids](std::vector<row_id> fresh) {
         std::ranges::move(fresh, std::back_inserter(ids));
       });
-    return done.map([&ids] { return std::move(ids); });
+    return done.transform([&ids] { return std::move(ids); });
   });
 }
 
@@ -108,7 +108,7 @@ expected<prepared_rows> job_writer::prepare(const table& target,
   auto noted = groups.noting(rows);
   noted.now = now;
   return insertions_of(sql(), target, noted)
-    .map([&groups](std::vector<insertion> inserts) {
+    .transform([&groups](std::vector<insertion> inserts) {
       return prepared_rows{.inserts = std::move(inserts),
                            .groups = groups.all()};
     });
@@ -119,10 +119,10 @@ job_writer::insert(connection& database, const subscription& queue,
                    const prepared_rows& rows, const precondition& first) const {
   auto ids = insert_all(database, rows.inserts, first);
   if (!ids)
-    return tl::make_unexpected(std::move(ids.error())
-                                 .in_subscription(queue.name)
-                                 .on_table(queue.description.name().qualified())
-                                 .at("insert"));
+    return std::unexpected(std::move(ids.error())
+                             .in_subscription(queue.name)
+                             .on_table(queue.description.name().qualified())
+                             .at("insert"));
   wake(database, queue, rows.groups);
   return ids;
 }

@@ -23,7 +23,7 @@ public:
     auto done = for_each_part(&shared_transaction::prepare).and_then([this] {
       suspect_all();
       return store::transact_without_waiting(database_, [this] {
-        return for_each_part(&shared_transaction::write).map([this] {
+        return for_each_part(&shared_transaction::write).transform([this] {
           suspect_all(); // of a failure at the commit
         });
       });
@@ -96,7 +96,8 @@ private:
     };
     const new_rows rows{.count = next.rows.size(), .at = put_row};
     return jobs_.prepare(next.first->queue->description, rows, now_)
-      .map([&next](prepared_rows made) { next.prepared = std::move(made); });
+      .transform(
+        [&next](prepared_rows made) { next.prepared = std::move(made); });
   }
 
   expected<void> write(part& next) {
@@ -117,7 +118,7 @@ private:
         suspect_ = next.rows[at].first;
         for (auto row = at + 1; row < at + insert.rows; ++row)
           suspects_ += next.rows[row].first != next.rows[row - 1].first ? 1 : 0;
-        return tl::make_unexpected(std::move(ids.error()));
+        return std::unexpected(std::move(ids.error()));
       }
       for (auto& id : *ids)
         next.rows[at++].first->ids.push_back(std::move(id));
@@ -132,17 +133,18 @@ private:
                          .signal = &request->signal->signal,
                          .trace = request->signal->trace});
     suspects_ = signals.size();
-    return store::send_signals(database_, jobs_.sql(), signals, now_).map([&] {
-      for (std::size_t at = 0; at < signals.size(); ++at) {
-        auto& request = *next.requests[at];
-        request.is_skipped = signals[at].is_skipped();
-        request.locks_met += request.is_skipped ? 1 : 0;
-        has_skipped_ |= request.is_skipped;
-        request.signal->result = std::move(signals[at].result);
-        if (signals[at].wakes)
-          next.prepared.groups.insert(request.queue->group());
-      }
-    });
+    return store::send_signals(database_, jobs_.sql(), signals, now_)
+      .transform([&] {
+        for (std::size_t at = 0; at < signals.size(); ++at) {
+          auto& request = *next.requests[at];
+          request.is_skipped = signals[at].is_skipped();
+          request.locks_met += request.is_skipped ? 1 : 0;
+          has_skipped_ |= request.is_skipped;
+          request.signal->result = std::move(signals[at].result);
+          if (signals[at].wakes)
+            next.prepared.groups.insert(request.queue->group());
+        }
+      });
   }
 
   void suspect_all() {
@@ -192,7 +194,8 @@ std::optional<write_failure> write_alone(connection& database,
     const auto wake = [&] { jobs.wake(database, queue, {queue.group()}); };
     return commit_signal(database, jobs.sql(), queue, request.signal->signal,
                          jobs.now(), wake, lock_wait)
-      .map([&](signal_result result) { request.signal->result = result; });
+      .transform(
+        [&](signal_result result) { request.signal->result = result; });
   };
   const auto insert = [&] {
     const store::lock_wait_limit limit{database, lock_wait};
@@ -200,7 +203,7 @@ std::optional<write_failure> write_alone(connection& database,
                  ? jobs.insert(database, queue, *request.prepared)
                  : jobs.write_on(database, queue,
                                  rows_of(queue, request.rows, jobs.now()), {});
-    return std::move(ids).map(
+    return std::move(ids).transform(
       [&](std::vector<row_id> added) { request.ids = std::move(added); });
   };
   auto done = request.signal ? send() : insert();

@@ -12,7 +12,7 @@ void answer(write_request& request, expected<std::vector<row_id>> result) {
   const auto done = std::exchange(request.done, nullptr);
   if (!done)
     return;
-  done(std::move(result).map_error([&request](failure why) {
+  done(std::move(result).transform_error([&request](failure why) {
     if (!request.signal)
       why = of_insert(std::move(why), request.queue->description);
     return failure{std::move(why).in_subscription(request.queue->name)};
@@ -28,7 +28,7 @@ write_transaction::~write_transaction() {
       answer(request, std::move(request.ids));
     else
       answer(request,
-             tl::make_unexpected(is_final ? error->cause : writer_closed()));
+             std::unexpected(is_final ? error->cause : writer_closed()));
 }
 
 void write_transaction::run(connection& database,

@@ -58,7 +58,7 @@ private:
 
   void on_request(write_request& request) {
     if (auto accepted = budget_.acquire(request.bytes); !accepted)
-      return answer(request, tl::make_unexpected(accepted.error()));
+      return answer(request, std::unexpected(accepted.error()));
     const bool needs_look = request.is_blocking
                             || request.deadline < timer_due_;
     backlog_->add(std::exchange(request, {}), instant::clock::now());
@@ -98,7 +98,7 @@ private:
   void advance() {
     const auto now = instant::clock::now();
     for (auto& request : backlog_->take_overdue(now))
-      conclude(request, tl::make_unexpected(overdue_error(request)));
+      conclude(request, std::unexpected(overdue_error(request)));
     for (auto& write : std::exchange(running_, {}))
       if (due_of(write) > now || !give_up_waiting(write, now))
         running_.push_back(std::move(write));
@@ -177,7 +177,7 @@ private:
       return finish(std::move(batch), write_failure{.cause = why});
     for (auto& request : batch.requests)
       if (is_overdue(request))
-        conclude(request, tl::make_unexpected(why));
+        conclude(request, std::unexpected(why));
     batch.requests.remove_if(is_overdue);
     submit(std::move(batch), late.start_by, late.lost);
   }
@@ -185,7 +185,7 @@ private:
   [[nodiscard]] failure why_late(const write_backlog::batch& batch,
                                  instant start_by, instant now) const {
     if (now >= start_by)
-      return no_connection_within(jobs_->statement_timeout()).value();
+      return no_connection_within(jobs_->statement_timeout()).error();
     // The last retry may begin just before the deadline. The lock is the cause.
     if (batch.mode != write_backlog::kind::shared
         && batch.requests.front().held_since)
@@ -199,7 +199,7 @@ private:
     for (auto& request :
          backlog_->finish(std::move(batch), error, instant::clock::now()))
       if (error)
-        conclude(request, tl::make_unexpected(error->cause));
+        conclude(request, std::unexpected(error->cause));
       else
         conclude(request, std::move(request.ids));
   }
@@ -214,7 +214,7 @@ private:
     running_.clear();
     if (backlog_)
       for (auto& request : backlog_->take_all())
-        answer(request, tl::make_unexpected(writer_closed()));
+        answer(request, std::unexpected(writer_closed()));
   }
 
   writer_actor::pointer self_;
@@ -235,7 +235,7 @@ submit_write submit_write::of(write_request request) {
     explicit unanswered(write_request taken) : request{std::move(taken)} {}
     ~unanswered() {
       if (request.done)
-        answer(request, tl::make_unexpected(writer_closed()));
+        answer(request, std::unexpected(writer_closed()));
     }
     unanswered(const unanswered&) = delete;
     unanswered& operator=(const unanswered&) = delete;

@@ -66,7 +66,7 @@ look_loop::borrow(duration at_most) const {
   const auto pool = pool_();
   if (!pool)
     return refuse(errc::closed, "the service is not running");
-  return pool->take(at_most).map([&pool](connection_loan loan) {
+  return pool->take(at_most).transform([&pool](connection_loan loan) {
     auto* database = loan.database.get();
     return std::shared_ptr<connection>{
       database, [pool, loan = std::move(loan)](connection*) mutable {

@@ -54,7 +54,7 @@ void table_figures::add_queue(const service_table& table,
       at.counter.queue(), backlog);
     lock.lock();
     at.now.take_wait(wait);
-    return wait.map([](const wait_report&) {});
+    return wait.transform([](const wait_report&) {});
   });
   if (table.of.description.has(column_role::run_id))
     to.emplace_back([this, &at, source = table.in](connection& database) {
@@ -84,7 +84,7 @@ void table_figures::add_vacuum(const service_table& table,
     const auto holder = admin{{.to = table.in}, on}.oldest_snapshot(table.of);
     const std::lock_guard lock{mutex_};
     holders_.erase(table.in.get());
-    return holder.map(
+    return holder.transform(
       [&](const auto& found) { holders_[table.in.get()] = found; });
   });
 }
@@ -118,7 +118,7 @@ expected<void> table_figures::look(connection& on, seen_queue& at,
   if (answer)
     return {};
   at.trouble.emplace(scope, answer.error().message());
-  return tl::make_unexpected(answer.error());
+  return std::unexpected(answer.error());
 }
 
 expected<void> table_figures::count(connection& on, seen_records& at) {
@@ -127,7 +127,7 @@ expected<void> table_figures::count(connection& on, seen_records& at) {
   at.now.reset();
   at.trouble = answer ? "" : answer.error().message();
   if (!answer)
-    return tl::make_unexpected(answer.error());
+    return std::unexpected(answer.error());
   at.now = *answer;
   return {};
 }

@@ -59,7 +59,7 @@ expected<page_json> cancel_each(admin& api, const subscription& queue,
     why = why ? why : job.why;
   };
   return api.cancel(queue, ids, options)
-    .map([&](const std::vector<cancel_state>& states) {
+    .transform([&](const std::vector<cancel_state>& states) {
       page_json result{{"cancelled", page_json::array()},
                        {"running", page_json::array()},
                        {"missing", page_json::array()}};
@@ -122,7 +122,7 @@ expected<page_json> redrive_jobs(admin& api, const subscription& queue,
     which.from_step = step.get<std::string>();
   which.skip_message = is_set(fields, "skip_message");
   which.are_matches = is_set(fields, "in_bulk");
-  return api.redrive(queue, which).map([](const change_result& done) {
+  return api.redrive(queue, which).transform([](const change_result& done) {
     page_json result{{"redriven", done.rows},
                      {"kept", done.kept},
                      {"why", done.why ? done.why->to_string() : ""}};
@@ -135,13 +135,13 @@ expected<page_json> redrive_jobs(admin& api, const subscription& queue,
 expected<page_json> send_from_page(admin& api, const subscription& queue,
                                    std::string_view body) {
   return parse_signal_request(body)
-    .map_error([](const failure& why) {
+    .transform_error([](const failure& why) {
       return failure{errc::invalid_setting, why.message()};
     })
     .and_then([&](const signal_request& request) {
       return api.signal(queue, request.signal);
     })
-    .map([](signal_result result) {
+    .transform([](signal_result result) {
       return page_json{{"result", to_string(result)}};
     });
 }
@@ -168,14 +168,14 @@ void page_routes::add_actions() {
   post("/api/retry", [this](const auto& queue, const page_request& request) {
     return read_selection(request).and_then([&](const auto& ids) {
       return questions_.change([&](admin& api) {
-        return api.retry_now(queue, ids).map(retried_json);
+        return api.retry_now(queue, ids).transform(retried_json);
       });
     });
   });
   post("/api/wake", [this](const auto& queue, const page_request& request) {
     return read_selection(request).and_then([&](const auto& ids) {
       return questions_.change(
-        [&](admin& api) { return api.wake(queue, ids).map(woken_json); });
+        [&](admin& api) { return api.wake(queue, ids).transform(woken_json); });
     });
   });
   post("/api/redrive", [this](const auto& queue, const page_request& request) {
@@ -196,7 +196,7 @@ expected<page_json> page_routes::change_pause(const subscription& queue,
   auto result = questions_.change([&](admin& api) {
     return (paused ? api.pause(queue, operator_name) : api.resume(queue))
       .and_then([&](bool changed) {
-        return api.paused_since(queue).map([changed](const auto& since) {
+        return api.paused_since(queue).transform([changed](const auto& since) {
           return page_json{{"changed", changed},
                            {"paused", since.value_or("")}};
         });

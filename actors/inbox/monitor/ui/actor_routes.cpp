@@ -52,9 +52,9 @@ expected<page_json> change_message(const page_json& body, Change change) {
   const auto id = required_text(body, "id");
   const auto number = required_number(body, "number");
   if (!id || !number)
-    return tl::make_unexpected(id ? number.error() : id.error());
+    return std::unexpected(id ? number.error() : id.error());
   if (const auto done = change(*id, *number); !done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   return page_json{{"changed", true}};
 }
 
@@ -84,7 +84,7 @@ expected<page_json> set_hang_aside(admin& api, const subscription& queue,
   return required_text(body, "key")
     .and_then(
       [&](const std::string& key) { return api.set_hanging_aside(queue, key); })
-    .map([](const hanging_message& message) {
+    .transform([](const hanging_message& message) {
       return page_json{{"name", message.name}, {"process", message.process}};
     });
 }
@@ -100,7 +100,7 @@ expected<change_result> resend_selected(admin& api, const subscription& queue,
   const auto pattern = required_text(body, "pattern");
   const auto last = required_number(body, "last_number");
   if (!pattern || !last)
-    return tl::make_unexpected(pattern ? last.error() : pattern.error());
+    return std::unexpected(pattern ? last.error() : pattern.error());
   return api.resend_group(queue, {.pattern = *pattern, .last_number = *last},
                           options);
 }
@@ -117,7 +117,7 @@ expected<page_json> resend_by_error(admin& api, const subscription& queue,
                          {.dry_run = is_set(body, "dry_run"),
                           .progress = has_time,
                           .with_told = is_set(body, "with_told")})
-    .map([&](const change_result& done) {
+    .transform([&](const change_result& done) {
       return page_json{{"resent", done.rows},
                        {"kept", done.kept},
                        {"why", done.why ? done.why->message() : ""},
@@ -131,7 +131,7 @@ expected<page_json> erase_one(admin& api, const subscription& queue,
   const bool has_key = body.contains("key");
   const auto name = required_text(body, has_key ? "key" : "id");
   if (!name)
-    return tl::make_unexpected(name.error());
+    return std::unexpected(name.error());
   if ((has_key && body.contains("id")) || name->contains('\0')
       || !body.value("dry_run", page_json(false)).is_boolean())
     return refuse(
@@ -142,7 +142,7 @@ expected<page_json> erase_one(admin& api, const subscription& queue,
                    .key = has_key ? std::optional{*name} : std::nullopt,
                    .dry_run = is_set(body, "dry_run"),
                    .wait = cancel_wait})
-    .map([](const erase_result& rows) {
+    .transform([](const erase_result& rows) {
       return page_json{{"jobs", rows.jobs},
                        {"unread", rows.unread},
                        {"set_aside", rows.set_aside},

@@ -77,7 +77,7 @@ expected<page_json> actor_page_json(admin& api, const subscription& queue,
                                     actor_filter filter) {
   const auto size = filter.limit++; // One more shows whether a page follows.
   return api.list_actors(queue, filter)
-    .map([size](std::vector<actor_summary> found) {
+    .transform([size](std::vector<actor_summary> found) {
       const bool has_more = found.size() > size;
       if (has_more)
         found.pop_back();
@@ -88,7 +88,7 @@ expected<page_json> actor_page_json(admin& api, const subscription& queue,
 
 expected<page_json> message_failures_json(admin& api,
                                           const subscription& queue) {
-  return api.message_failures(queue).map([](const auto& found) {
+  return api.message_failures(queue).transform([](const auto& found) {
     return page_json{{"failures", array_json(found, message_failure_json)},
                      {"set_aside", found.empty() ? 0 : found.front().out_of}};
   });
@@ -117,7 +117,7 @@ expected<page_json> with_timers(page_json view, admin& api,
     return view;
   auto actor = api.show_actor(queue, listed.value("key", ""), {.limit = 1});
   if (!actor && actor.error().code() != errc::no_such_job)
-    return tl::make_unexpected(actor.error());
+    return std::unexpected(actor.error());
   // The actor may have been moved, or its key may belong to a newer one.
   if (!actor || id_text(actor->id) != listed.value("id", ""))
     return view;

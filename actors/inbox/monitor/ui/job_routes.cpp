@@ -79,7 +79,7 @@ expected<page_json> list_state(queue_questions& questions,
     return page_json{{"rows", array_json(page.jobs, summary_of)}};
   };
   return questions.read(
-    [&](admin& api) { return api.list(queue, which).map(to_json); });
+    [&](admin& api) { return api.list(queue, which).transform(to_json); });
 }
 
 /// One row with the described columns and its history. Long ones are cut.
@@ -103,7 +103,7 @@ expected<page_json> search_json(admin& api, const store::executor& tables,
                                 const search_options& options) {
   const auto& queue = *tables.of.queue;
   const auto ends = check_period_ends(options, period_fields);
-  return api.search(queue, options).map([&](const search_page& page) {
+  return api.search(queue, options).transform([&](const search_page& page) {
     return page_json{
       {"jobs", with_actors(previews_json(tables, page.jobs), api, queue)},
       {"next", page.next},
@@ -131,14 +131,14 @@ expected<page_json> job_json(admin& api, const store::executor& tables,
                                               "id; it may have been deleted");
   const auto page = api.search(queue, {.id = id});
   if (!page || page->jobs.empty())
-    return page ? gone : tl::make_unexpected(page.error());
+    return page ? gone : std::unexpected(page.error());
   const auto& found = prefers_dead ? page->jobs.back() : page->jobs.front();
   const auto where = found.summary.state == job_state::dead
                        ? job_location::dead_letters
                        : job_location::anywhere;
   const auto whole = api.show(queue, id, where);
   if (!whole || !*whole)
-    return whole ? gone : tl::make_unexpected(whole.error());
+    return whole ? gone : std::unexpected(whole.error());
   const auto listed = with_actors(previews_json(tables, {&found, 1}), api,
                                   queue);
   auto view = with_steps({{"job", listed.front()},
@@ -169,7 +169,7 @@ void page_routes::add_job_views() {
   });
   get("/api/keys", [this](const auto& queue, const page_request&) {
     return questions_.read(
-      [&](admin& api) { return api.top_keys(queue).map(top_keys_json); });
+      [&](admin& api) { return api.top_keys(queue).transform(top_keys_json); });
   });
   get("/api/jobs", [this](const auto& queue, const page_request& request) {
     return read_search_options(request.parameter)

@@ -17,9 +17,9 @@ constexpr auto quick_search_time = 30ms;
 constexpr auto deep_search_time = 1500ms;
 constexpr std::size_t error_preview_length = 300;
 
-tl::unexpected<failure> bad_parameter(std::string_view name,
-                                      std::string_view text,
-                                      std::string_view expectation) {
+std::unexpected<failure> bad_parameter(std::string_view name,
+                                       std::string_view text,
+                                       std::string_view expectation) {
   return refuse(errc::invalid_setting, std::string{name} + " is \""
                                          + to_printable(text, 60) + "\"; use "
                                          + std::string{expectation});
@@ -90,8 +90,10 @@ expected<search_options> read_search_options(const query_parameter& parameter) {
         read_parameter(parameter, "limit", options.limit,
                        parse_number<std::uint32_t>, "a number from 1 to 1000")})
     if (!read)
-      return tl::make_unexpected(read.error());
-  return check_period(options, period_fields).map([&] { return options; });
+      return std::unexpected(read.error());
+  return check_period(options, period_fields).transform([&] {
+    return options;
+  });
 }
 
 page_json preview_json(const job_preview& job) {

@@ -37,7 +37,7 @@ expected<page_json> outbox_json(admin& api, const subscription& outbox) {
     column_role::processed_at);
   return api.record_stats(outbox).and_then([&](const record_counts& counts) {
     return api.list_records(outbox, {.limit = records_shown})
-      .map([&](const record_page& page) {
+      .transform([&](const record_page& page) {
         const auto& lag = counts.oldest_seconds;
         return page_json{
           {"name", outbox.name},
@@ -153,11 +153,11 @@ expected<page_json> page_routes::processes(admin& api) const {
     const auto [entry, is_new] = by_schema.try_emplace(
       std::string{queue->description.name().schema()});
     auto& living = entry->second;
-    if (const auto read = is_new ? api.processes(*queue).map(
+    if (const auto read = is_new ? api.processes(*queue).transform(
                             [&](auto found) { living = std::move(found); })
                                  : expected<void>{};
         !read)
-      return tl::make_unexpected(read.error());
+      return std::unexpected(read.error());
     if (!living)
       continue;
     all["known"] = true;

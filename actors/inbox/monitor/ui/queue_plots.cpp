@@ -68,7 +68,7 @@ void queue_plots::add(job_counter counter,
 expected<void> queue_plots::find_new_queues(connection& database) {
   admin api{pool{.to = where_}, database, {.log = {}}};
   return api.standard_queue_names(standard_table_)
-    .map([this](const auto& names) {
+    .transform([this](const auto& names) {
       std::set<std::string_view> known;
       for (const auto& queue : seen_) {
         known.insert(queue.counter.queue().name);
@@ -82,7 +82,8 @@ expected<void> queue_plots::find_new_queues(connection& database) {
             .and_then([this](const subscription& queue) {
               return job_counter::make(*where_, queue);
             })
-            .map([&](job_counter counter) { add(std::move(counter), looks); });
+            .transform(
+              [&](job_counter counter) { add(std::move(counter), looks); });
       is_constructed_.wait();
       for (auto& next : looks)
         loop_.add(std::move(next));
@@ -116,7 +117,7 @@ queue_plots::first_looks(std::vector<job_counter> queues) {
   // A page of outboxes alone still shows whether the database responds.
   if (!has_queues)
     all.push_back([this](connection& database) {
-      return database.clock().map([this](time_point) {
+      return database.clock().transform([this](time_point) {
         const std::lock_guard lock{mutex_};
         trouble_.clear();
       });
@@ -170,7 +171,7 @@ expected<void> queue_plots::look(connection& on, seen_queue& queue,
   trouble.erase(scope);
   if (!answer) {
     trouble.emplace(scope, answer.error().to_string());
-    return tl::make_unexpected(answer.error());
+    return std::unexpected(answer.error());
   }
   seen.take(scope, &*answer, now);
   add_point(queue, now);
@@ -194,7 +195,7 @@ expected<page_json> queue_plots::read_actors(connection& database,
   auto& seen = *std::ranges::find(
     seen_, &queue, [](const seen_queue& one) { return &one.counter.queue(); });
   lock.unlock();
-  return note_actors(database, seen).map([&] {
+  return note_actors(database, seen).transform([&] {
     lock.lock();
     return page_json{{"actors", seen.actors}};
   });
@@ -205,19 +206,20 @@ expected<void> queue_plots::note_actors(connection& database,
                                         seen_queue& queue) {
   const auto& jobs = queue.counter.queue();
   admin api{{.to = where_}, database};
-  return api.actor_stats(jobs).map([&](std::optional<actor_report> report) {
-    const auto mail = report ? store::count_mail(
-                        {database, where_->speaks(), jobs}, false)
-                             : std::nullopt;
-    const std::lock_guard lock{mutex_};
-    queue.actors = report ? actor_report_json(jobs, *report,
-                                              mail.value_or(mail_counts{}))
-                          : page_json{};
-    queue.now.take_actors(std::move(report));
-    queue.now.take_mail(mail);
-    if (queue.now.actors() && queue.now.has_begun())
-      add_point(queue, host_now());
-  });
+  return api.actor_stats(jobs).transform(
+    [&](std::optional<actor_report> report) {
+      const auto mail = report ? store::count_mail(
+                          {database, where_->speaks(), jobs}, false)
+                               : std::nullopt;
+      const std::lock_guard lock{mutex_};
+      queue.actors = report ? actor_report_json(jobs, *report,
+                                                mail.value_or(mail_counts{}))
+                            : page_json{};
+      queue.now.take_actors(std::move(report));
+      queue.now.take_mail(mail);
+      if (queue.now.actors() && queue.now.has_begun())
+        add_point(queue, host_now());
+    });
 }
 
 /// Who may count need not be allowed to read who paused.

@@ -34,7 +34,7 @@ expected<void> queue_questions::connect() {
 
 expected<void> queue_questions::connect_temporarily() {
   return use((*over_.to)->connect()).and_then([this] {
-    return link_->open().map([](const server_facts&) {});
+    return link_->open().transform([](const server_facts&) {});
   });
 }
 

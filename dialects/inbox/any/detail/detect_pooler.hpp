@@ -20,7 +20,7 @@ inline expected<pool_settings> detect_pooler(const std::string& url,
     return settings;
   // The refusal has the same code as any other failure to connect.
   if (opened.error().message().find("transaction pooler") == std::string::npos)
-    return tl::make_unexpected(opened.error());
+    return std::unexpected(opened.error());
   settings.prepared_statements = false;
   return settings;
 }

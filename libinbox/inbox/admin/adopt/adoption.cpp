@@ -13,7 +13,7 @@ namespace {
 using migration_steps = std::vector<migration_step>;
 
 expected<std::uint64_t> read_count(connection& link, const std::string& query) {
-  return link.execute(query, {}).map([](const execution& result) {
+  return link.execute(query, {}).transform([](const execution& result) {
     return static_cast<std::uint64_t>(
       result.rows->at(0, 0).as_integer().value_or(0));
   });
@@ -28,7 +28,7 @@ expected<void> refuse_standard_table(connection& link, const database& source,
   const auto found = link.execute(
     schemas->schema_of(source.speaks(), name).find_version, {});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->rows->size() == 0
       || !found->rows->at(0, 0).as_octets().value_or("").starts_with(
         version_label))
@@ -52,7 +52,7 @@ expected<void> add_updates(connection& link, const plan& proposed,
   for (const auto& status : proposed.requeued) {
     const auto jobs = read_count(link, statements.count_with_status(status));
     if (!jobs)
-      return tl::make_unexpected(jobs.error());
+      return std::unexpected(jobs.error());
     if (*jobs > 0 && status != proposed.statuses[ready_state])
       steps.push_back(statements.requeue(status));
   }
@@ -78,7 +78,7 @@ expected<void> add_indexes(connection& link, const dialect& sql,
     const auto index = sql.claim_index(described);
     if (!index)
       return expected<void>{};
-    return read_count(link, index->find).map([&](std::uint64_t found) {
+    return read_count(link, index->find).transform([&](std::uint64_t found) {
       if (found == 0)
         steps.push_back(statements.add_claim_index(index->create));
     });
@@ -89,7 +89,7 @@ expected<void> add_indexes(connection& link, const dialect& sql,
 
 expected<adoption> adoption::open(const pool& database, table_name table) {
   if (!database.to)
-    return tl::make_unexpected(database.to.error());
+    return std::unexpected(database.to.error());
   adoption opened;
   opened.database_ = *database.to;
   opened.surveyor_ = dynamic_cast<const surveyor*>(opened.database_.get());
@@ -107,7 +107,7 @@ expected<adoption> adoption::open(const pool& database, table_name table) {
       return refuse_standard_table(*opened.connection_, *opened.database_,
                                    table);
     })
-    .map([&] { return std::move(opened); });
+    .transform([&] { return std::move(opened); });
 }
 
 expected<plan> adoption::make_plan(std::span<const choice> choices) {
@@ -119,11 +119,12 @@ expected<plan> adoption::make_plan(std::span<const choice> choices) {
       && std::ranges::count(proposed->statuses, "") > 0)
     return proposed;
   if (auto counted = count_jobs(*proposed); !counted)
-    return tl::make_unexpected(counted.error());
+    return std::unexpected(counted.error());
   review_markers(*proposed);
   if (!proposed->questions.empty())
     return proposed;
-  return describe(*proposed).map([&](auto&&) { return std::move(*proposed); });
+  return describe(*proposed).transform(
+    [&](auto&&) { return std::move(*proposed); });
 }
 
 expected<void> adoption::count_jobs(plan& proposed) {
@@ -132,7 +133,9 @@ expected<void> adoption::count_jobs(plan& proposed) {
   expected<void> done;
   const auto count = [&](const std::string& query, std::uint64_t& jobs) {
     if (done)
-      done = read_count(*connection_, query).map([&](auto n) { jobs = n; });
+      done = read_count(*connection_, query).transform([&](auto n) {
+        jobs = n;
+      });
   };
   for (auto& found : proposed.markers)
     count(statements.count_marked(found), found.jobs);
@@ -154,7 +157,7 @@ expected<migration_steps> adoption::migration(const plan& proposed) {
   return add_indexes(*connection_, sql, proposed, statements, steps)
     .and_then(
       [&] { return add_updates(*connection_, proposed, statements, steps); })
-    .map([&] {
+    .transform([&] {
       // The lease comes last, so that no service can start on a table whose
       // migration has stopped halfway.
       if (lease && lease->is_new)
@@ -167,7 +170,7 @@ expected<void> adoption::apply(std::span<const migration_step> steps) {
   return store::transact(*connection_, [&]() -> expected<void> {
     for (const auto& step : steps)
       if (auto done = connection_->execute(step.sql, {}); !done)
-        return tl::make_unexpected(std::move(done.error()).at(step.sql));
+        return std::unexpected(std::move(done.error()).at(step.sql));
     return {};
   });
 }

@@ -93,7 +93,7 @@ expected<plan> planner::run() && {
       return choose_statuses();
     })
     .and_then([this] { return choose_queues(); })
-    .map([this] {
+    .transform([this] {
       guess_plain_roles();
       choose_due_time();
       add_missing_columns();
@@ -119,7 +119,7 @@ expected<void> planner::check_choices() const {
   for (const auto& given : choices_) {
     if (given.what == role || given.what == add)
       if (const auto named = role_of(given); !named)
-        return tl::make_unexpected(named.error());
+        return std::unexpected(named.error());
     const bool is_table = given.name == all_unique_indexes
                           || std::ranges::count(survey_.referring_tables,
                                                 given.name)

@@ -13,7 +13,7 @@ expected<subscription> probe_for(const table_name& name) {
   spec.schema = name.schema();
   spec.name = name.name();
   spec.columns = {{.name = "inbox_probe", .role = column_role::id}};
-  return table::make(std::move(spec)).map([](table described) {
+  return table::make(std::move(spec)).transform([](table described) {
     return subscription{
       .name = "probe", .description = std::move(described), .settings = {}};
   });
@@ -50,7 +50,7 @@ public:
     for (auto& column : survey_.columns)
       if (done)
         done = sample(column);
-    return done.map([this] { return std::move(survey_); });
+    return done.transform([this] { return std::move(survey_); });
   }
 
 private:
@@ -58,15 +58,16 @@ private:
     const auto built = sql_.build(probe);
     survey_.has_row_locks = built
                             || built.error().code() != errc::unsupported_form;
-    return link_.examine(probe, survey_.name).map([this](table_facts facts) {
-      for (auto& stored : facts.columns) {
-        stored.type = surveyor_.intended_type(stored);
-        survey_.columns.push_back(
-          {.stored = stored,
-           .default_value = constant_of(stored.initial),
-           .is_indexable = surveyor_.is_indexable(stored)});
-      }
-    });
+    return link_.examine(probe, survey_.name)
+      .transform([this](table_facts facts) {
+        for (auto& stored : facts.columns) {
+          stored.type = surveyor_.intended_type(stored);
+          survey_.columns.push_back(
+            {.stored = stored,
+             .default_value = constant_of(stored.initial),
+             .is_indexable = surveyor_.is_indexable(stored)});
+        }
+      });
   }
 
   expected<void> read_catalog() {
@@ -81,13 +82,13 @@ private:
           std::pair{&queries.referring_tables, &survey_.referring_tables}}) {
       const auto result = link_.execute(*query, queries.arguments);
       if (!result)
-        return tl::make_unexpected(result.error());
+        return std::unexpected(result.error());
       for (std::size_t at = 0; at < result->rows->size(); ++at)
         texts->emplace_back(result->rows->at(at, 0).as_octets().value_or(""));
     }
     auto indexes = read_unique_indexes(link_, queries);
     if (!indexes)
-      return tl::make_unexpected(std::move(indexes.error()));
+      return std::unexpected(std::move(indexes.error()));
     survey_.unique_indexes = std::move(*indexes);
     for (const auto& text : checks)
       read_checks(text, survey_.columns);
@@ -114,25 +115,27 @@ private:
     const auto& stored = column.stored;
     if (stored.type == column_type::json || stored.type == column_type::bytes)
       return {};
-    return link_.execute(sample_query(column), {}).map([&](const auto& result) {
-      const row_set& rows = *result.rows;
-      for (std::size_t at = 0; at < rows.size(); ++at) {
-        const auto text = rows.at(at, 0).as_octets();
-        const auto count = static_cast<std::uint64_t>(
-          rows.at(at, 1).as_integer().value_or(0));
-        if (!text)
-          column.nulls = count;
-        else if (column.values.size() < sampled_values)
-          column.values.push_back({.text = std::string{*text}, .rows = count});
-        else
-          column.has_more_values = true;
-      }
-      infer_missing_type(column);
-      if (type_for(column, column_role::retry_after) == column_type::time)
-        column.future_rows = count_future_rows(
-          {link_, sql_, survey_.name}, surveyor_, column.name(),
-          survey_.primary_key.empty() ? "" : survey_.primary_key.front());
-    });
+    return link_.execute(sample_query(column), {})
+      .transform([&](const auto& result) {
+        const row_set& rows = *result.rows;
+        for (std::size_t at = 0; at < rows.size(); ++at) {
+          const auto text = rows.at(at, 0).as_octets();
+          const auto count = static_cast<std::uint64_t>(
+            rows.at(at, 1).as_integer().value_or(0));
+          if (!text)
+            column.nulls = count;
+          else if (column.values.size() < sampled_values)
+            column.values.push_back(
+              {.text = std::string{*text}, .rows = count});
+          else
+            column.has_more_values = true;
+        }
+        infer_missing_type(column);
+        if (type_for(column, column_role::retry_after) == column_type::time)
+          column.future_rows = count_future_rows(
+            {link_, sql_, survey_.name}, surveyor_, column.name(),
+            survey_.primary_key.empty() ? "" : survey_.primary_key.front());
+      });
   }
 
   connection& link_;

@@ -26,7 +26,7 @@ public:
         return added;
     const auto served = schema.check_tables();
     if (!served)
-      return tl::unexpected{served.error()};
+      return std::unexpected{served.error()};
     if (auto added = add_tables(schema, one); !added)
       return added;
     if (auto moved = repair_sequences(*link_, database_, one.queue, waits);
@@ -46,7 +46,8 @@ private:
     if (link_ && !link_->has_ended())
       return {};
     auto fresh = database_.connect();
-    return fresh->open().map([&](const auto&) { link_ = std::move(fresh); });
+    return fresh->open().transform(
+      [&](const auto&) { link_ = std::move(fresh); });
   }
 
   expected<void> add_tables(const schema_completion& schema,
@@ -65,10 +66,10 @@ private:
     const auto table = queue.description.name().qualified();
     const auto names = schema.add_indexes(needed_indexes(database_, queue));
     if (!names)
-      return tl::unexpected{names.error()};
+      return std::unexpected{names.error()};
     for (const auto& name : *names)
       added_.push_back({.table = table, .name = name});
-    return schema.add_turn_index().map([&](bool is_new) {
+    return schema.add_turn_index().transform([&](bool is_new) {
       if (is_new)
         added_.push_back({.table = table, .name = {}});
     });
@@ -92,11 +93,11 @@ migrate_queues(std::span<const migrated_queue> queues,
       [&] { return migration.run(one, waits); });
     // The next queue of the table would start a cancelled build again.
     if (!done && done.error().code() != errc::schema)
-      return tl::unexpected{done.error()};
+      return std::unexpected{done.error()};
     if (all)
       all = std::move(done);
   }
-  return all.map([&] { return migration.added(); });
+  return all.transform([&] { return migration.added(); });
 }
 
 std::string ingest_ddl(const dialect& sql, const subscription& queue) {

@@ -83,10 +83,10 @@ expected<findings> run_diagnosis(const database& where,
   const auto on = where.connect();
   const auto facts = on->open();
   if (!facts)
-    return tl::make_unexpected(facts.error());
+    return std::unexpected(facts.error());
   const auto seen = inbox::examine(*on, queue);
   if (!seen)
-    return tl::make_unexpected(seen.error());
+    return std::unexpected(seen.error());
   const auto& speaks = where.speaks();
   auto all = check_server(*facts);
   std::ranges::copy(seen->found, std::back_inserter(all));

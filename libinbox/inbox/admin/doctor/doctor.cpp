@@ -283,24 +283,26 @@ expected<findings> diagnose_table(const admin_call& call, findings* shared) {
                       std::back_inserter(found));
     return found;
   }
-  return run_diagnosis(**call.database.to, call.queue).map([&](findings found) {
-    check_vacuum(call, found);
-    check_primary_key(call, found);
-    if (shared) // without what is about this queue's jobs
-      std::ranges::copy_if(
-        found, std::back_inserter(*shared),
-        [](const finding& f) { return f.check != "status"; });
-    return found;
-  });
+  return run_diagnosis(**call.database.to, call.queue)
+    .transform([&](findings found) {
+      check_vacuum(call, found);
+      check_primary_key(call, found);
+      if (shared) // without what is about this queue's jobs
+        std::ranges::copy_if(
+          found, std::back_inserter(*shared),
+          [](const finding& f) { return f.check != "status"; });
+      return found;
+    });
 }
 
 expected<void> add_diagnosis(const admin_call& call,
                              const doctor_options& options, findings& into) {
-  return diagnose_table(call, options.table_findings).map([&](findings found) {
-    std::ranges::move(found, std::back_inserter(into));
-    if (auto note = find_idle_workers(call.queue, call.database))
-      advise(into, "sessions", std::move(*note));
-  });
+  return diagnose_table(call, options.table_findings)
+    .transform([&](findings found) {
+      std::ranges::move(found, std::back_inserter(into));
+      if (auto note = find_idle_workers(call.queue, call.database))
+        advise(into, "sessions", std::move(*note));
+    });
 }
 
 void advise_column(const table& records, column_role role, const char* purpose,
@@ -387,7 +389,7 @@ expected<findings> admin::doctor(const subscription& queue,
     check_mail(call.tables(), all);
     check_troubled_jobs(call.tables(), all);
     adopt::find_table_risks(call.link, **pool_.to, queue, all);
-    return add_diagnosis(call, options, all).map([&] {
+    return add_diagnosis(call, options, all).transform([&] {
       if (const auto others = others_among_dead(queue, settings_.queues))
         advise(all, "shared",
                "its dead letters are mixed with " + *others
@@ -408,7 +410,7 @@ expected<findings> admin::doctor_outbox(const subscription& outbox,
     const auto built = call.sql.build(outbox);
     if (built || built.error().code() != errc::unsupported_form)
       if (auto added = add_diagnosis(call, options, all); !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
     const auto& records = outbox.description;
     advise_column(records, column_role::last_error, "why a record waits", all);
     advise_column(records, column_role::created_at, "how old a record is", all);

@@ -62,14 +62,14 @@ expected<void> repair_sequences_of(connection& link, const database& target,
                                    migration_waits& waits) {
   const auto lags = sequence_lags_of(link, target, table);
   if (!lags)
-    return tl::make_unexpected(lags.error());
+    return std::unexpected(lags.error());
   for (const auto& lag : *lags) {
     if (!lag.is_known)
       continue;
     const auto moved = store::transact(
       link, [&] { return store::execute_all(link, lag.repair); });
     if (!moved)
-      return tl::make_unexpected(failed_repair(lag, moved.error()));
+      return std::unexpected(failed_repair(lag, moved.error()));
     waits.log(log_level::info, "moved the sequence " + lag.sequence + " past "
                                  + std::to_string(lag.highest));
   }

@@ -56,7 +56,7 @@ void find_unread_due_times(const store::executor& tables,
 expected<std::vector<unique_index>>
 read_unique_indexes(connection& database, const catalog_queries& queries) {
   return database.execute(queries.unique_indexes, queries.arguments)
-    .map([](const execution& found) {
+    .transform([](const execution& found) {
       std::vector<unique_index> all;
       for (std::size_t at = 0; at < found.rows->size(); ++at)
         all.push_back({.name = store::text_at({found.rows, at}, 0),

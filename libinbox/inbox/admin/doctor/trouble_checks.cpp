@@ -60,7 +60,7 @@ expected<std::vector<store::troubled_job>>
 read_troubled_jobs(const store::executor& queue) {
   const auto has_table = queue.exists("inbox_processes");
   if (!has_table)
-    return tl::make_unexpected(has_table.error());
+    return std::unexpected(has_table.error());
   if (!*has_table)
     return {};
   return store::read_reports(queue);

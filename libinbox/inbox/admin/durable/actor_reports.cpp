@@ -29,11 +29,12 @@ expected<void> correct_due_time(const store::executor& tables,
                                 store::viewed_actor& actor) {
   if (!actor.due || actor.unread > 0 || !actor.last_error.empty())
     return {};
-  return store::read_agenda(tables, actor.run_id).map([&](const auto& saved) {
-    const actor_agenda agenda{actor.run_id, saved};
-    if (const auto next = agenda.first([](const auto&) { return true; }))
-      actor.due = std::max(actor.due, std::optional{next->due});
-  });
+  return store::read_agenda(tables, actor.run_id)
+    .transform([&](const auto& saved) {
+      const actor_agenda agenda{actor.run_id, saved};
+      if (const auto next = agenda.first([](const auto&) { return true; }))
+        actor.due = std::max(actor.due, std::optional{next->due});
+    });
 }
 
 expected<viewed_actors> view_with_hangs(const store::executor& tables,
@@ -43,16 +44,17 @@ expected<viewed_actors> view_with_hangs(const store::executor& tables,
     return actors;
   for (auto& actor : *actors)
     if (auto done = correct_due_time(tables, actor); !done)
-      return tl::make_unexpected(std::move(done).error());
-  return read_actor_activity(tables).map([&](const actor_activity& activity) {
-    for (const auto& message : activity.hanging)
-      for (auto& actor : *actors)
-        if (!message.is_abandoned && message.job == id_text(actor.id)) {
-          actor.status = actor_status::hanging;
-          actor.hanging = message;
-        }
-    return std::move(*actors);
-  });
+      return std::unexpected(std::move(done).error());
+  return read_actor_activity(tables).transform(
+    [&](const actor_activity& activity) {
+      for (const auto& message : activity.hanging)
+        for (auto& actor : *actors)
+          if (!message.is_abandoned && message.job == id_text(actor.id)) {
+            actor.status = actor_status::hanging;
+            actor.hanging = message;
+          }
+      return std::move(*actors);
+    });
 }
 
 std::vector<actor_timer> timers_in(const actor_agenda& agenda) {
@@ -89,20 +91,22 @@ expected<actor_details> read_actor_details(const store::executor& tables,
                                            store::job_of_key job) {
   auto found = view_with_hangs(tables, {&job.id, 1});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->empty())
     return refuse(errc::no_such_job, "the actor has just been deleted");
   const auto& run_id = found->front().run_id;
-  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
-    actor_details actor;
-    static_cast<actor_summary&>(actor) = found->front();
-    actor.state = std::move(job.payload);
-    actor.version = job.version;
-    actor.timers = timers_in({run_id, saved});
-    if (is_locked_out(tables, actor.id))
-      actor.last_error = "its commit waits for the lock of another transaction";
-    return actor;
-  });
+  return store::read_agenda(tables, run_id)
+    .transform([&](const std::string& saved) {
+      actor_details actor;
+      static_cast<actor_summary&>(actor) = found->front();
+      actor.state = std::move(job.payload);
+      actor.version = job.version;
+      actor.timers = timers_in({run_id, saved});
+      if (is_locked_out(tables, actor.id))
+        actor.last_error
+          = "its commit waits for the lock of another transaction";
+      return actor;
+    });
 }
 
 std::vector<busy_actor> busiest_of(std::map<std::string, busy_actor> by_key) {
@@ -174,9 +178,10 @@ admin::actor_stats(const subscription& queue) {
       return std::nullopt;
     return store::view_active_actors(tables, actor_report::sample_size)
       .and_then([&tables](const viewed_actors& active) {
-        return read_actor_activity(tables).map([&](actor_activity activity) {
-          return std::optional{sum_up_actors(active, std::move(activity))};
-        });
+        return read_actor_activity(tables).transform(
+          [&](actor_activity activity) {
+            return std::optional{sum_up_actors(active, std::move(activity))};
+          });
       });
   });
 }
@@ -195,7 +200,7 @@ admin::list_actors(const subscription& queue, const actor_filter& filter) {
       return store::select_actor_range(call.tables(), "id", range);
     });
     if (!jobs)
-      return tl::make_unexpected(jobs.error());
+      return std::unexpected(jobs.error());
     std::vector<value> ids;
     for (const auto& job : *jobs)
       ids.push_back(value::copy_of(job.at(0)));
@@ -236,9 +241,10 @@ expected<std::vector<actor_summary>>
 admin::describe_actors(const subscription& queue, std::span<const value> ids) {
   return find_actors(queue, ids).and_then([&](const auto& actors) {
     return run(queue, [&actors](const detail::admin_call& call) {
-      return view_with_hangs(call.tables(), actors).map([](const auto& found) {
-        return std::vector<actor_summary>(found.begin(), found.end());
-      });
+      return view_with_hangs(call.tables(), actors)
+        .transform([](const auto& found) {
+          return std::vector<actor_summary>(found.begin(), found.end());
+        });
     });
   });
 }
@@ -255,13 +261,13 @@ expected<actor_details> admin::show_actor(const subscription& queue,
     if (job)
       return read_actor_details(call.tables(), std::move(*job));
     if (job.error().code() != errc::no_such_job)
-      return tl::make_unexpected(job.error());
+      return std::unexpected(job.error());
     return refuse(errc::no_such_job, "there is no actor with the key \""
                                        + to_printable(key, 255) + "\"");
   });
   if (!actor)
     return actor;
-  return mail(queue, actor->id, options).map([&actor](mail_page page) {
+  return mail(queue, actor->id, options).transform([&actor](mail_page page) {
     actor->mail = std::move(page);
     return std::move(*actor);
   });

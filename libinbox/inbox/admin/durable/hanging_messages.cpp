@@ -23,14 +23,15 @@ expected<std::int64_t> find_number(const store::executor& tables,
   if (message.number >= 0)
     return store::find_unread(tables, run_id, message.number,
                               message.request_key)
-      .map([](const auto& found) { return found ? found->number : 0; });
-  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
-    const auto hangs = [&message](const agenda_entry& entry) {
-      return entry.serial == -message.number
-             && entry.due <= host_now() - (message.running_for / 2);
-    };
-    return actor_agenda{run_id, saved}.first(hangs) ? message.number : 0;
-  });
+      .transform([](const auto& found) { return found ? found->number : 0; });
+  return store::read_agenda(tables, run_id)
+    .transform([&](const std::string& saved) {
+      const auto hangs = [&message](const agenda_entry& entry) {
+        return entry.serial == -message.number
+               && entry.due <= host_now() - (message.running_for / 2);
+      };
+      return actor_agenda{run_id, saved}.first(hangs) ? message.number : 0;
+    });
 }
 
 expected<bool> is_abandoned(const store::executor& tables,
@@ -39,9 +40,9 @@ expected<bool> is_abandoned(const store::executor& tables,
   const auto actors = store::view_actors(tables, {&id, 1});
   if (!actors || actors->empty()
       || actors->front().status == actor_status::removed)
-    return actors.map([](const auto&) { return true; });
+    return actors.transform([](const auto&) { return true; });
   return find_number(tables, actors->front().run_id, message)
-    .map([](std::int64_t number) { return number == 0; });
+    .transform([](std::int64_t number) { return number == 0; });
 }
 
 void add_activity(const process_status& process, const actor_activity& part,
@@ -63,7 +64,7 @@ expected<bool> take_hanging(const store::executor& tables, const value& id,
     return find_number(tables, owner.run_id, message);
   });
   if (!number || *number == 0)
-    return number.map([](std::int64_t) { return false; });
+    return number.transform([](std::int64_t) { return false; });
   return set_number_aside(tables, *job, *number, reason).and_then([&] {
     return store::exclude_workers(tables, *job, host_now());
   });
@@ -77,7 +78,7 @@ expected<actor_activity> read_actor_activity(const store::executor& tables) {
     return sum;
   const auto processes = store::read_processes(tables);
   if (!processes)
-    return tl::make_unexpected(processes.error());
+    return std::unexpected(processes.error());
   const auto wanted = as_served(*tables.of.queue);
   for (const auto& process : processes->value_or(process_list::value_type{}))
     for (const auto& queue : process.queues)
@@ -86,7 +87,7 @@ expected<actor_activity> read_actor_activity(const store::executor& tables) {
   for (auto& message : sum.hanging) {
     const auto is_gone = is_abandoned(tables, message);
     if (!is_gone)
-      return tl::make_unexpected(is_gone.error());
+      return std::unexpected(is_gone.error());
     message.is_abandoned = *is_gone;
   }
   std::ranges::sort(sum.hanging, std::greater{}, &hanging_message::running_for);
@@ -98,7 +99,7 @@ expected<hanging_message> admin::set_hanging_aside(const subscription& queue,
                                                    const std::string& reason) {
   const auto actor = show_actor(queue, key, {.limit = 1});
   if (!actor)
-    return tl::make_unexpected(actor.error());
+    return std::unexpected(actor.error());
   using result = expected<hanging_message>;
   return run(queue, [&](const detail::admin_call& call) -> result {
     const auto message = actor->hanging.value_or(hanging_message{});
@@ -115,7 +116,7 @@ expected<hanging_message> admin::set_hanging_aside(const subscription& queue,
                       + to_printable(key, 255)
                       + "\"; inboxctl actor mail lists its messages, and "
                         "actor set-aside takes one by its number");
-    return has_taken.map([&](bool) {
+    return has_taken.transform([&](bool) {
       call.wake(queue);
       return hanging_message{message};
     });

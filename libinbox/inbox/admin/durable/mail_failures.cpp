@@ -20,7 +20,7 @@ admin::message_failures(const subscription& queue) {
                })
              : expected<std::uint64_t>{0};
   };
-  return run(queue, read).map([&groups](std::uint64_t total) {
+  return run(queue, read).transform([&groups](std::uint64_t total) {
     return groups.largest(total);
   });
 }

@@ -36,13 +36,13 @@ expected<mail_page> read_mail_page(const store::executor& tables,
                    true);
                return store::read_unread(tables, run_id, options);
              })
-             .map([&](std::vector<mail_item> unread) {
+             .transform([&](std::vector<mail_item> unread) {
                add(std::move(unread), false);
              });
   for (auto& message : page.messages)
     message.job = id_text(id);
   return done.and_then([&] { return store::read_aside(tables, id, options); })
-    .map([&](const std::vector<store::stored_aside>& aside) {
+    .transform([&](const std::vector<store::stored_aside>& aside) {
       add(std::ranges::to<std::vector>(
             std::views::transform(aside, &store::stored_aside::message)),
           false);
@@ -82,7 +82,7 @@ expected<mail_page> admin::mail(const subscription& queue, const value& id,
     return mail_page{};
   const auto job = id.is_null() ? std::optional<row>{} : show(queue, id);
   if (!job)
-    return tl::make_unexpected(job.error());
+    return std::unexpected(job.error());
   const auto at = *job ? (*job)->find(column->name) : std::nullopt;
   return run(queue, [&](const detail::admin_call& call) -> expected<mail_page> {
     auto page = read_mail_page(call.tables(), id,
@@ -102,7 +102,7 @@ expected<value> admin::find_by_key(const subscription& queue,
                                    const std::string& unique_key) {
   return run(queue, [&](const detail::admin_call& call) {
     return store::read_job_of_key(call.tables(), unique_key)
-      .map([](store::job_of_key job) { return std::move(job.id); });
+      .transform([](store::job_of_key job) { return std::move(job.id); });
   });
 }
 
@@ -111,7 +111,7 @@ expected<std::vector<value>> admin::find_actors(const subscription& queue,
   return run(queue, [&](const detail::admin_call& call) {
     return read_ids(ids, call.link, queue).and_then([&](auto jobs) {
       return store::find_actors(call.tables(), jobs)
-        .map([&](const auto& found) {
+        .transform([&](const auto& found) {
           std::erase_if(jobs, [&found](const value& id) {
             return !found.contains(id_text(id));
           });
@@ -125,7 +125,8 @@ expected<std::string> admin::actor_state(const subscription& queue,
                                          const std::string& unique_key) {
   return run(queue, [&](const detail::admin_call& call) {
     return store::read_actor_state(call.tables(), unique_key)
-      .map([](store::job_of_key actor) { return std::move(actor.payload); });
+      .transform(
+        [](store::job_of_key actor) { return std::move(actor.payload); });
   });
 }
 

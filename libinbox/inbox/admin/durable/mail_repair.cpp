@@ -15,15 +15,15 @@ namespace {
 
 constexpr duration rest_of_repeating_timer = 1h;
 
-tl::unexpected<failure> refuse_mail_change(const value& id,
-                                           const std::string& why) {
+std::unexpected<failure> refuse_mail_change(const value& id,
+                                            const std::string& why) {
   return refuse(errc::invalid_setting,
                 "job " + id.view().to_display() + " " + why);
 }
 
-tl::unexpected<failure> no_such_message(const value& id, bool is_actor,
-                                        const char* state,
-                                        std::int64_t number) {
+std::unexpected<failure> no_such_message(const value& id, bool is_actor,
+                                         const char* state,
+                                         std::int64_t number) {
   return refuse_mail_change(
     id, "has no message " + std::to_string(number) + " that is " + state
           + (is_actor ? "; inboxctl actor" : "; inboxctl")
@@ -78,7 +78,7 @@ expected<void> set_step_aside(const store::executor& tables,
                               "has finished, and keeps what it has received");
   const auto records = store::read_steps(tables, job.run_id);
   if (!records)
-    return tl::make_unexpected(records.error());
+    return std::unexpected(records.error());
   const auto* last = find_last_message(*records);
   return check_is_last_message(job.id, last, step)
     .and_then([&] { return store::waits_for_children(tables, job.run_id); })
@@ -92,7 +92,7 @@ expected<void> set_step_aside(const store::executor& tables,
     .and_then([&] {
       return store::end_delays(tables, {&job.id, 1}, host_now());
     })
-    .map([](std::uint64_t) {});
+    .transform([](std::uint64_t) {});
 }
 
 /// A worker reads messages ahead, and would handle one that was set aside.
@@ -106,7 +106,7 @@ expected<void> set_chosen_aside(const store::executor& tables, const value& id,
     return store::exclude_workers(tables, owner, host_now());
   });
   if (!is_idle)
-    return tl::make_unexpected(is_idle.error());
+    return std::unexpected(is_idle.error());
   if (!*is_idle)
     return refuse(errc::conflict,
                   "job " + id.view().to_display()
@@ -122,7 +122,7 @@ expected<void> forget_timer(const store::executor& tables, const value& id,
                             const store::stored_aside& timer) {
   const auto job = store::lock_mail_owner(tables, id);
   if (!job && job.error().code() != errc::no_such_job)
-    return tl::make_unexpected(job.error());
+    return std::unexpected(job.error());
   if (!job || job->unique_key != timer.actor_key
       || job->lease_end > time_point{24h})
     return {};
@@ -165,7 +165,7 @@ expected<void> set_number_aside(const store::executor& tables,
   if (!done || !job.is_typed_actor) // An actor may be delayed for that message.
     return done;
   return store::end_delays(tables, {&job.id, 1}, host_now())
-    .map([](std::uint64_t) {});
+    .transform([](std::uint64_t) {});
 }
 
 expected<store::stored_aside> take_back(const store::executor& tables,
@@ -174,7 +174,7 @@ expected<store::stored_aside> take_back(const store::executor& tables,
   const auto existed = found.and_then(
     [&](const auto&) { return store::delete_aside(tables, id, number); });
   if (!existed)
-    return tl::make_unexpected(existed.error());
+    return std::unexpected(existed.error());
   auto& stored = *found;
   if (!*existed || !stored)
     return no_such_message(id, false, "set aside", number);
@@ -187,7 +187,7 @@ expected<void> admin::set_aside(const subscription& queue, const value& id,
     const auto work = [&](const value& job) {
       return set_chosen_aside(call.tables(), job, which);
     };
-    return change_mail(call, id, work).map([&] { call.wake(queue); });
+    return change_mail(call, id, work).transform([&] { call.wake(queue); });
   });
 }
 

@@ -31,13 +31,13 @@ expected<bool> is_current(const store::executor& tables,
                                              stored.actor_key.value_or(""));
   if (!holder || holder->empty()
       || id_text(holder->front().at(0)) != stored.message.job)
-    return holder.map([](const auto&) { return false; });
+    return holder.transform([](const auto&) { return false; });
   return store::read_job(tables, value::copy_of(holder->front().at(0)))
     .and_then([&](const std::vector<row>& job) {
       return store::read_agenda(
         tables, job.empty() ? "" : store::text_at(job.front(), 0));
     })
-    .map([&stored](const std::string& saved) {
+    .transform([&stored](const std::string& saved) {
       actor_agenda agenda{"", saved};
       if (stored.origin == aside_origin::timer)
         return agenda.unpark(stored.timer).has_value();
@@ -54,7 +54,7 @@ expected<bool> is_cancelled(const store::executor& tables,
                         return store::read_job(tables, job.id);
                       });
   if (!last && last.error().code() != errc::no_such_job)
-    return tl::make_unexpected(last.error());
+    return std::unexpected(last.error());
   return last && !last->empty()
          && store::text_at(last->front(), 1) == cancelled_reason;
 }
@@ -109,7 +109,7 @@ private:
         store::mark_told(again_.json);
       const auto is_gone = is_cancelled(tables_, key);
       if (!is_gone)
-        return tl::make_unexpected(is_gone.error());
+        return std::unexpected(is_gone.error());
       if (*is_gone)
         return refuse(errc::invalid_setting, cancelled_actor);
       again_.start = store::initial_state;
@@ -124,9 +124,9 @@ private:
     const auto job = store::lock_mail_owner(tables_, id_);
     const auto may = is_current(tables_, stored_);
     if (!job && job.error().code() != errc::no_such_job)
-      return tl::make_unexpected(job.error());
+      return std::unexpected(job.error());
     if (!job || may != true)
-      return tl::make_unexpected(may ? outdated_message() : may.error());
+      return std::unexpected(may ? outdated_message() : may.error());
     if (stored_.origin == aside_origin::internal) {
       message_.value[store::sender_field] = store::delayed_sender(id_text(id_));
       again_.json = message_.value.dump();
@@ -178,9 +178,8 @@ private:
   }
 
   expected<signal_result> wake() const {
-    return store::end_delays(tables_, {&id_, 1}, now_).map([](std::uint64_t) {
-      return signal_result::delivered;
-    });
+    return store::end_delays(tables_, {&id_, 1}, now_)
+      .transform([](std::uint64_t) { return signal_result::delivered; });
   }
 
   expected<signal_result> send() const {
@@ -229,11 +228,12 @@ expected<std::string> why_kept(const store::executor& tables,
            "--with-told";
   if (stored.origin == aside_origin::mail)
     return is_cancelled(tables, stored.actor_key.value_or(""))
-      .map([](bool is_gone) {
+      .transform([](bool is_gone) {
         return std::string{is_gone ? cancelled_actor : ""};
       });
   return (ends_with_actor(stored) ? is_current(tables, stored) : true)
-    .map([](bool may) { return may ? "" : outdated_message().message(); });
+    .transform(
+      [](bool may) { return may ? "" : outdated_message().message(); });
 }
 
 /// The list comes first, so that a message that fails again is not sent twice.
@@ -257,7 +257,7 @@ plan_resend(const store::executor& tables,
     return reason.has_value();
   };
   return store::scan_aside(tables, add).and_then([&] {
-    return reason.map([&plan](const auto&) { return std::move(plan); });
+    return reason.transform([&plan](const auto&) { return std::move(plan); });
   });
 }
 
@@ -305,7 +305,7 @@ admin::resend_if(const subscription& queue,
     return plan_resend(call.tables(), auto{selects}, options.with_told);
   });
   if (!plan)
-    return tl::make_unexpected(plan.error());
+    return std::unexpected(plan.error());
   change_result result{.kept = plan->kept};
   for (const auto& reason : plan->reasons)
     result.why = {errc::conflict,
@@ -324,7 +324,7 @@ admin::resend_if(const subscription& queue,
         return store::leave_row(call.tables(), id, sent.error(), result);
       });
       if (!left)
-        return tl::make_unexpected(left.error());
+        return std::unexpected(left.error());
       held_back.insert(job);
     }
     if (options.progress && !options.progress(result.rows))

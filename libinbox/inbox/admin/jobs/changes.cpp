@@ -32,13 +32,14 @@ mending_options::for_actors rule_for_actors(const mending& what, bool are_named,
 
 expected<std::vector<std::string>>
 read_promised_keys(const store::executor& tables, const std::string& run_id) {
-  return store::read_agenda(tables, run_id).map([&](const std::string& saved) {
-    std::vector<std::string> keys;
-    for (const auto& promise : actor_agenda{run_id, saved}.promises())
-      if (!promise->target.request_key.empty())
-        keys.push_back(promise->target.request_key);
-    return keys;
-  });
+  return store::read_agenda(tables, run_id)
+    .transform([&](const std::string& saved) {
+      std::vector<std::string> keys;
+      for (const auto& promise : actor_agenda{run_id, saved}.promises())
+        if (!promise->target.request_key.empty())
+          keys.push_back(promise->target.request_key);
+      return keys;
+    });
 }
 
 /// Undoes the cancel of those actors that a redrive has not found dead.
@@ -46,7 +47,7 @@ expected<change_result> restore_actors(const admin_call& call,
                                        change_result done, bool dry_run) {
   const auto actors = store::find_actors(call.tables(), done.missing);
   if (!actors)
-    return tl::make_unexpected(actors.error());
+    return std::unexpected(actors.error());
   for (const auto& id : std::exchange(done.missing, {})) {
     const auto restore = [&] {
       return store::restore_actor(
@@ -60,7 +61,7 @@ expected<change_result> restore_actors(const admin_call& call,
       if (auto left = store::leave_row(call.tables(), id, restored.error(),
                                        done);
           !left)
-        return tl::make_unexpected(left.error());
+        return std::unexpected(left.error());
     } else if (*restored) {
       ++done.rows;
       ++done.actors;
@@ -136,7 +137,7 @@ expected<std::vector<row_id>> admin::enqueue(const subscription& queue,
     return enqueue_streamed(queue, jobs, keep);
   };
   return (jobs.debounces ? store::repeat_after_conflict(insert) : insert())
-    .map([&] { return std::move(ids); });
+    .transform([&] { return std::move(ids); });
 }
 
 expected<void> admin::enqueue_streamed(
@@ -149,7 +150,7 @@ expected<void> admin::enqueue_streamed(
                        }};
     return store::transact(call.link,
                            [&] { return inserts.add(groups.noting(jobs)); })
-      .map([&] {
+      .transform([&] {
         if (jobs.count > 0)
           call.wake(queue, groups.all());
       });
@@ -167,7 +168,7 @@ expected<change_result> admin::redrive(const subscription& queue,
                                        const change_options& options) {
   if (which.ids.empty() && !which.with_others)
     if (auto own = check_dead_letters(queue); !own)
-      return tl::make_unexpected(own.error());
+      return std::unexpected(own.error());
   const auto to = with_group(queue, which.to);
   return run(queue, [&](const admin_call& call) {
     workflow_repair repair{*this, call, which};
@@ -182,7 +183,7 @@ expected<change_result> admin::redrive(const subscription& queue,
           return done;
         return restore_actors(call, std::move(done), options.dry_run);
       })
-      .map([&repair](change_result done) {
+      .transform([&repair](change_result done) {
         std::erase_if(done.may_fail_again, [&repair](const value& id) {
           return !repair.may_fail_again(id);
         });
@@ -223,7 +224,7 @@ expected<change_result> admin::prune(const subscription& queue,
                                      const change_options& options) {
   if (which.dead && !which.with_others)
     if (auto own = check_dead_letters(queue); !own)
-      return tl::make_unexpected(own.error());
+      return std::unexpected(own.error());
   const auto rows = which.dead ? mending::rows::dead : mending::rows::finished;
   return run(queue, [&](const admin_call& call) {
     const auto before = host_now() - which.older_than;
@@ -235,7 +236,7 @@ expected<change_result> admin::prune(const subscription& queue,
         return change_jobs(call, {.of = queue, .which = rows}, {}, options,
                            before);
       })
-      .map([&](change_result done) {
+      .transform([&](change_result done) {
         done.actors += *cancelled;
         if (const auto mail = store::count_mail(call.tables(), false))
           done.messages_set_aside = mail->set_aside;

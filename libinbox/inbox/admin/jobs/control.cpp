@@ -84,7 +84,7 @@ expected<std::vector<cancel_state>> cancel_jobs(const admin_call& call,
       if (!state
           && ((ids.size() == 1 && !options.in_bulk)
               || !store::concerns_rows(call.tables(), state.error())))
-        return tl::make_unexpected(state.error());
+        return std::unexpected(state.error());
       states[at] = state.value_or(cancel_state::rejected);
       if (!state || !job.is_open()) {
         report(state ? job.report(at)
@@ -151,7 +151,7 @@ expected<schedule_status> admin::schedule(const subscription& queue,
   return cron_expression::parse(cron).and_then([&](const auto& times) {
     return run(queue, [&](const admin_call& call) {
       const slot_line cursor{call.sql, queue, name, times};
-      return cursor.read(call.link).map([&](const auto& stored) {
+      return cursor.read(call.link).transform([&](const auto& stored) {
         schedule_status status{std::nullopt, times.next(host_now())};
         // Until a slot is taken, the table holds the time the schedule began.
         if (stored && times.next(stored->slot - duration{1}) == stored->slot)
@@ -168,9 +168,9 @@ expected<std::string> admin::ddl(const subscription& queue,
                                  bool with_control) const {
   if (auto valid = pool_.to.and_then([&](const auto&) { return check(queue); });
       !valid)
-    return tl::make_unexpected(valid.error());
+    return std::unexpected(valid.error());
   const auto& sql = (*pool_.to)->speaks();
-  return table_ddl(**pool_.to, queue).map([&](std::string text) {
+  return table_ddl(**pool_.to, queue).transform([&](std::string text) {
     if (uses_workflow_tables(queue.description))
       for (const auto& statement : workflow_ddl(sql, queue.description.name()))
         text += statement + ";\n";

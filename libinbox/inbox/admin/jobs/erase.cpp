@@ -113,13 +113,13 @@ private:
   expected<void> add(std::span<const value> ids) {
     const auto actors = store::find_actors(call_.tables(), ids);
     if (!actors)
-      return tl::make_unexpected(actors.error());
+      return std::unexpected(actors.error());
     for (const auto& id : ids)
       for (const auto where :
            {job_location::queue, job_location::dead_letters}) {
         const auto job = api_.show(call_.queue, id, where);
         if (!job)
-          return tl::make_unexpected(job.error());
+          return std::unexpected(job.error());
         if (const auto& found = *job)
           add(id, *found, where, actors->contains(id_text(id)));
         if (*job && !call_.queue.dead_letter_table())
@@ -173,7 +173,7 @@ private:
     if (!unique_key_ || has_actor())
       return {};
     return store::read_ids_with_key(call_.tables(), *unique_key_)
-      .map([this](const std::vector<value>& ids) {
+      .transform([this](const std::vector<value>& ids) {
         if (ids.size() > jobs_.size())
           unique_key_.reset();
       });
@@ -183,7 +183,7 @@ private:
   expected<void> check_parent_has_ended(const store::erased_job& job) const {
     const auto link = store::read_child_link(call_.tables(), job.parent);
     if (!link || link->empty())
-      return link.map([](const auto&) {});
+      return link.transform([](const auto&) {});
     if (const auto state = to_child_state(store::text_at(link->front(), 1));
         state == child_state::unfinished || state == child_state::cancelled)
       return {};
@@ -200,7 +200,7 @@ private:
                                });
                            });
     if (goes_on != true)
-      return goes_on.map([](bool) {});
+      return goes_on.transform([](bool) {});
     return refuse(errc::conflict,
                   "job " + parent.id + " of " + parent.queue
                     + " still needs the outcome of its child " + id_text(job.id)
@@ -220,7 +220,7 @@ private:
                              return store::read_job(call_.tables(), job.id);
                            });
       if (!ended)
-        return tl::make_unexpected(ended.error());
+        return std::unexpected(ended.error());
       if (!ended->empty())
         job.run_id = store::text_at(ended->front(), 0);
     }
@@ -231,7 +231,7 @@ private:
   expected<erase_result> commit(const store::erasure& erasure) {
     const auto key = unique_key_.value_or("");
     if (auto found = has_actor() ? find(key) : expected<void>{}; !found)
-      return tl::make_unexpected(std::move(found).error());
+      return std::unexpected(std::move(found).error());
     const auto close = [&](store::mail_owner job,
                            const message_closer::work& end) {
       job.unique_key = key;
@@ -280,7 +280,7 @@ private:
                           });
     if (has_actor())
       result.actor_key = actor_key();
-    return erased.map(
+    return erased.transform(
       [this](const erase_result& part) { add_erased(part, result); });
   }
 
@@ -304,7 +304,7 @@ expected<erase_result> admin::erase(const subscription& queue,
     auto erased = which.id.is_null() ? eraser.erase_key(which.key.value_or(""))
                                      : eraser.erase_id(which.id);
     if (!erased || !is_nothing(eraser.result))
-      return erased.map([&eraser] { return eraser.result; });
+      return erased.transform([&eraser] { return eraser.result; });
     return refuse(errc::no_such_job,
                   which.key ? "nothing is stored under the key \""
                                 + to_printable(*which.key, 255) + "\""

@@ -60,7 +60,7 @@ expected<std::vector<key_class>> read_fifo_group(const admin_call& call,
   return admin{call.database, call.link}
     .list(call.queue,
           {.limit = look_statements::first, .order = job_order::preview})
-    .map([&group](const job_page& page) {
+    .transform([&group](const job_page& page) {
       if (page.jobs.empty())
         return std::vector<key_class>{};
       const auto running = std::ranges::find(page.jobs, job_state::in_work,
@@ -99,7 +99,7 @@ expected<std::vector<key_class>> read_key_classes(const admin_call& call,
   return call
     .read({.what = rules.is_ordered ? admin_query::kind::count_ordered_keys
                                     : admin_query::kind::count_keys})
-    .map(to_key_classes);
+    .transform(to_key_classes);
 }
 
 std::string describe_blocking_job(const admin_call& call,
@@ -148,14 +148,16 @@ expected<wait_report> admin::explain_wait(const subscription& queue,
     wait_facts facts{.backlog = backlog, .is_paused = pause && *pause};
     if (!facts.is_paused)
       read_capacity(call, facts);
-    return read_key_classes(call, facts).map([&](std::vector<key_class> keys) {
-      add_key_classes(std::move(keys), facts);
-      const auto decision = decide_wait(facts);
-      return wait_report{.reason = decision.reason,
-                         .runnable = decision.runnable,
-                         .cause = describe_wait(call, facts.capacity, decision),
-                         .running = facts.backlog.running};
-    });
+    return read_key_classes(call, facts)
+      .transform([&](std::vector<key_class> keys) {
+        add_key_classes(std::move(keys), facts);
+        const auto decision = decide_wait(facts);
+        return wait_report{
+          .reason = decision.reason,
+          .runnable = decision.runnable,
+          .cause = describe_wait(call, facts.capacity, decision),
+          .running = facts.backlog.running};
+      });
   });
 }
 

@@ -164,14 +164,14 @@ expected<queue_stats> admin::stats(const subscription& queue) {
       return call.read({.what = admin_query::kind::count_jobs});
     });
     if (!rows)
-      return tl::make_unexpected(rows.error());
+      return std::unexpected(rows.error());
     auto stats = stats_in(**rows, queue.description);
     store::count_idle_actors(call.tables(), stats);
     stats.mail = store::count_mail(call.tables());
     if (!statements->count_dead)
       return stats;
     return or_no_dead_letters(call.read(*statements->count_dead), queue)
-      .map([&](const shared_rows& dead) {
+      .transform([&](const shared_rows& dead) {
         if (dead->size() > 0)
           stats.counts[static_cast<std::size_t>(job_state::dead)] = to_count(
             dead->at(0, 0));
@@ -187,7 +187,7 @@ expected<job_page> admin::list(const subscription& queue,
       auto found = read_jobs(call, look, options);
       if (options.state == job_state::dead)
         found = or_no_dead_letters(std::move(found), queue);
-      return found.map([&](const shared_rows& rows) {
+      return found.transform([&](const shared_rows& rows) {
         auto page = page_of(rows, queue.description, options);
         page.hides_work = queue.description.kind() == form::row_lock
                           && !look.count_locked;
@@ -211,7 +211,7 @@ expected<std::optional<row>> admin::show(const subscription& queue,
 expected<bool> admin::has_work(const subscription& queue) {
   return run(queue, [](const admin_call& call) {
     return call.read({.what = admin_query::kind::find_work})
-      .map([](const shared_rows& rows) { return rows->size() > 0; });
+      .transform([](const shared_rows& rows) { return rows->size() > 0; });
   });
 }
 

@@ -28,7 +28,7 @@ record_summary record_in(const row& r) {
 
 expected<std::optional<record_summary>>
 read_record(const admin_call& call, admin_query::kind what, const value& id) {
-  return call.read({.what = what}, id).map([](const shared_rows& rows) {
+  return call.read({.what = what}, id).transform([](const shared_rows& rows) {
     return rows->size() == 0 ? std::nullopt
                              : std::optional{record_in({rows, 0})};
   });
@@ -42,7 +42,7 @@ record_change by_statements(const admin_call& call,
            const value& id) -> expected<void> {
     for (const auto& one : statements)
       if (const auto done = call.read(one, id); !done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     return {};
   };
 }
@@ -73,12 +73,12 @@ expected<record_state> lock_record(const admin_call& call,
     return execute(call.link, lock, call.queue, {&id, 1}, now);
   });
   if (!locked)
-    return tl::make_unexpected(locked.error());
+    return std::unexpected(locked.error());
   if (locked->rows->size() > 0)
     return record_state::waiting;
   const auto found = read_record(call, admin_query::kind::find_record, id);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (!*found)
     return record_state::missing;
   if (!(*found)->processed_at.is_null())
@@ -97,18 +97,18 @@ expected<change_result> change_records(const admin_call& call,
   const auto typed = finds.and_then(
     [&](const auto&) { return read_ids(ids, call.link, call.queue); });
   if (!typed)
-    return tl::make_unexpected(typed.error());
+    return std::unexpected(typed.error());
   const auto change_one = [&](const value& id,
                               change_result& result) -> expected<void> {
     const auto state = lock_record(call, finds->one, id);
     if (!state)
-      return tl::make_unexpected(state.error());
+      return std::unexpected(state.error());
     if (*state == record_state::missing)
       result.missing.push_back(ids[&id - typed->data()]); // as it was given
     else if (*state == record_state::processed && waiting_only)
       ++result.kept;
     else
-      return change(id).map([&result] { ++result.rows; });
+      return change(id).transform([&result] { ++result.rows; });
     return {};
   };
   return store::change_together(call.tables(), *typed, change_one);
@@ -119,7 +119,7 @@ expected<change_result> change_records(const admin_call& call,
 expected<record_counts> admin::record_stats(const subscription& outbox) {
   return run(outbox, [](const admin_call& call) {
     return call.read({.what = admin_query::kind::count_records})
-      .map([](const shared_rows& rows) {
+      .transform([](const shared_rows& rows) {
         return record_counts::read(*rows, host_now());
       });
   });
@@ -129,7 +129,8 @@ expected<std::uint64_t>
 admin::count_failed_records(const subscription& outbox) {
   return run(outbox, [](const admin_call& call) {
     return call.read({.what = admin_query::kind::count_failed_records})
-      .map([](const shared_rows& rows) { return to_count(rows->at(0, 0)); });
+      .transform(
+        [](const shared_rows& rows) { return to_count(rows->at(0, 0)); });
   });
 }
 
@@ -143,14 +144,15 @@ expected<record_page> admin::list_records(const subscription& outbox,
   if (!options.with_processed)
     query.state = job_state::ready;
   return run(outbox, [&](const admin_call& call) {
-    return call.read_page(query, options.after).map([&](const auto& rows) {
-      record_page page;
-      for (std::size_t at = 0; at < rows->size(); ++at)
-        page.records.push_back(record_in({rows, at}));
-      if (rows->size() == options.limit)
-        page.next = page.records.back().id;
-      return page;
-    });
+    return call.read_page(query, options.after)
+      .transform([&](const auto& rows) {
+        record_page page;
+        for (std::size_t at = 0; at < rows->size(); ++at)
+          page.records.push_back(record_in({rows, at}));
+        if (rows->size() == options.limit)
+          page.next = page.records.back().id;
+        return page;
+      });
   });
 }
 

@@ -135,14 +135,14 @@ expected<void> workflow_repair::prepare(bool dry_run) {
 expected<void> workflow_repair::prepare_job(const value& id, bool dry_run) {
   const auto dead = api_.show(call_.queue, id, job_location::dead_letters);
   if (!dead || !*dead)
-    return dead.map([](const auto&) {});
+    return dead.transform([](const auto&) {});
   const std::string run_id{
     cell_of(**dead, call_.queue.description, column_role::run_id)
       .as_octets()
       .value_or("")};
   const auto records = store::read_steps(call_.tables(), run_id);
   if (!records)
-    return tl::make_unexpected(records.error());
+    return std::unexpected(records.error());
   const auto* first = first_forgotten(*records, which_);
   if (which_.skip_message && !first)
     return refuse(errc::invalid_setting,
@@ -169,7 +169,7 @@ expected<void> workflow_repair::prepare_job(const value& id, bool dry_run) {
   if (const auto tried = api_.redrive(call_.queue, {.ids = {id}},
                                       {.dry_run = true});
       !tried || tried->kept > 0)
-    return tried.map([](const auto&) {});
+    return tried.transform([](const auto&) {});
   const auto settled = settled_fan_outs(*records, forgotten);
   return store::read_children(call_.tables(), run_id)
     .and_then([&](const auto& children) {
@@ -211,7 +211,7 @@ workflow_repair::repair_children(const std::string& run_id,
 expected<void> workflow_repair::repair_child(const child_status& child) {
   const auto queue = queue_of_child(child, call_.queue, call_.settings.queues);
   if (!queue)
-    return tl::make_unexpected(queue.error());
+    return std::unexpected(queue.error());
   const auto ids = api_.parse_ids(*queue, std::array{value{child.id}});
   const auto redriven = ids.and_then([&](const std::vector<value>& id) {
     auto done = api_.redrive(
@@ -224,11 +224,11 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
     return is_refused ? api_.redrive(*queue, {.ids = id}) : done;
   });
   if (!redriven || redriven->rows > 0)
-    return redriven.map([](const auto&) {});
+    return redriven.transform([](const auto&) {});
   // An expired or replaced child stays dead, and is counted as dead again.
   const bool stays_dead = redriven->why.has_value();
   if (stays_dead && redriven->why->code() != errc::constraint)
-    return tl::make_unexpected(*redriven->why);
+    return std::unexpected(*redriven->why);
   // The lock waits for a settlement that has already passed over the child's
   // record.
   const auto is_running = store::transact(call_.link, [&] {
@@ -236,7 +236,7 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
                                   ids->front());
   });
   if (!stays_dead && is_running != false)
-    return is_running.map([](bool) {});
+    return is_running.transform([](bool) {});
   child_end end{
     .link = child.link, .state = child_state::dead, .text = child.error};
   const auto ended = api_.result(*queue, ids->front());
@@ -245,7 +245,7 @@ expected<void> workflow_repair::repair_child(const child_status& child) {
       .link = child.link, .state = child_state::done, .text = ended->result};
   else if (!ended && ended.error().code() != errc::no_such_job
            && ended.error().code() != errc::missing_role)
-    return tl::make_unexpected(ended.error());
+    return std::unexpected(ended.error());
   auto batch = call_.batch();
   return store::transact(call_.link, [&] {
     return store::count_children(batch, {&end, 1});
@@ -260,7 +260,7 @@ expected<void> workflow_repair::on_redriven(std::span<const value> ids,
     return store::write_optional(
              call_.link,
              [&] { return reopen_undelivered(call_.tables(), ids); })
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   if (!call_.queue.description.has(column_role::run_id)
       || so_far.may_fail_again.size()
            >= most_checked_redrives + which_.ids.size())
@@ -293,7 +293,7 @@ expected<void> workflow_repair::forget_steps(const value& id,
   const auto tables = call_.tables();
   const auto records = store::read_steps(tables, run_id);
   if (!records)
-    return tl::make_unexpected(records.error());
+    return std::unexpected(records.error());
   const auto* first = first_forgotten(*records, which_);
   if (!first)
     return {};
@@ -308,7 +308,7 @@ expected<void> workflow_repair::forget_steps(const value& id,
     .and_then([&](const store::mail_owner& job) {
       return set_received_aside(tables, job, *records, *first, reason);
     })
-    .map([&counted] { ++counted.messages_set_aside; });
+    .transform([&counted] { ++counted.messages_set_aside; });
 }
 
 /// A workflow waits again by its replay. Any other parent is put back to wait
@@ -320,7 +320,7 @@ expected<void> workflow_repair::wait_for_children(const value& id,
   if (!records
       || std::ranges::count(*records, step_kind::children, &step_record::kind)
            > 0)
-    return records.map([](const auto&) {});
+    return records.transform([](const auto&) {});
   return store::waits_for_children(tables, id_text(run_id))
     .and_then([&](bool waits) {
       return waits ? store::set_due_time(tables, id, host_now() + max_delay)

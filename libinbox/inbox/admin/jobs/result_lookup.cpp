@@ -25,7 +25,7 @@ expected<result_lookup::results>
 result_lookup::read(connection& database, std::span<const value> ids) {
   auto found = is_valid_ ? read_together(database, ids) : results{};
   if (!found && is_outage(found.error()))
-    return std::move(found).map_error(naming(*queue_));
+    return std::move(found).transform_error(naming(*queue_));
   if (!found) { // one malformed id can fail the whole statement
     columns_.reset();
     found = results{};
@@ -36,7 +36,7 @@ result_lookup::read(connection& database, std::span<const value> ids) {
       continue;
     auto job = reader.result(*queue_, id);
     if (!job && (is_outage(job.error()) || job.error().code() == errc::schema))
-      return tl::make_unexpected(std::move(job).error());
+      return std::unexpected(std::move(job).error());
     found->emplace(id, std::move(job));
   }
   return found;
@@ -48,7 +48,7 @@ result_lookup::read_together(connection& database, std::span<const value> ids) {
   const auto rows = stored.and_then([&](const std::vector<value>& keys) {
     return store::read_results({database, database_->speaks(), *queue_}, keys);
   });
-  return rows.map([&](const std::vector<row>& jobs) {
+  return rows.transform([&](const std::vector<row>& jobs) {
     std::unordered_map<std::string, const row*> by_id;
     for (const auto& job : jobs)
       by_id.emplace(id_text(job.at(0)), &job);
@@ -75,7 +75,7 @@ result_lookup::stored_ids(connection& database, std::span<const value> ids) {
     if (!columns_)
       columns_ = read_stored_columns(database, *queue_);
     if (!*columns_)
-      return tl::make_unexpected(std::exchange(columns_, {})->error());
+      return std::unexpected(std::exchange(columns_, {})->error());
     const auto typed = typed_ids({&id, 1}, *columns_, *queue_);
     id = typed ? typed->front() : value{};
   }

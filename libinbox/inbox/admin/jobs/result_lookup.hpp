@@ -12,7 +12,8 @@ namespace inbox::detail {
 job_result result_in_row(const row& job, const table& jobs, bool is_dead);
 
 /// The error for a job that is neither in the queue nor a dead letter.
-tl::unexpected<failure> missing_job(const subscription& queue, const value& id);
+std::unexpected<failure> missing_job(const subscription& queue,
+                                     const value& id);
 
 /// Returns what `admin::result` would, for many jobs of one queue in one
 /// statement. Only a job that this statement cannot explain, such as one that

@@ -17,7 +17,7 @@ expected<bool> has_unfinished_children(const detail::admin_call& call,
     return false;
   const auto job = store::read_job(call.tables(), id);
   if (!job || job->empty() || job->front().at(0).is_null())
-    return job.map([](const auto&) { return false; });
+    return job.transform([](const auto&) { return false; });
   return store::waits_for_children(call.tables(),
                                    store::text_at(job->front(), 0));
 }
@@ -30,21 +30,21 @@ expected<change_result> make_jobs_due(const detail::admin_call& call,
   const auto make_due = [&](const value& id) -> expected<std::uint64_t> {
     const auto waits = has_unfinished_children(call, id);
     if (!waits)
-      return tl::make_unexpected(waits.error());
+      return std::unexpected(waits.error());
     if (*waits) // its last child makes it due
       return std::uint64_t{0};
     return execute(call.link, update, call.queue, {&id, 1}, now)
-      .map([](const execution& done) { return done.affected; });
+      .transform([](const execution& done) { return done.affected; });
   };
   const auto change = [&](const value& id, change_result& result) {
-    return make_due(id).map([&](std::uint64_t changed) {
+    return make_due(id).transform([&](std::uint64_t changed) {
       result.rows += changed;
       if (changed == 0)
         result.missing.push_back(id);
     });
   };
   return store::change_together(call.tables(), ids, change)
-    .map([&](change_result result) {
+    .transform([&](change_result result) {
       if (result.rows > 0)
         call.wake(call.queue);
       return result;

@@ -37,7 +37,7 @@ expected<row_id> add_waiting_job(write_batch& batch, const new_row& job,
   const auto ids = inserts.and_then(
     [&](const auto& all) { return run(batch.database, all.front()); });
   if (!ids)
-    return tl::make_unexpected(ids.error());
+    return std::unexpected(ids.error());
   const fan_out parent{.parent_id = static_cast<const value&>(ids->front()),
                        .run_id = store::new_run_id(),
                        .name = run_after_name};
@@ -45,7 +45,7 @@ expected<row_id> add_waiting_job(write_batch& batch, const new_row& job,
   return store::set_column(batch.tables(), column_role::run_id,
                            {&parent.parent_id, 1}, {&run_id, 1})
     .and_then([&] { return add_children(batch, parent, children); })
-    .map([&] { return ids->front(); });
+    .transform([&] { return ids->front(); });
 }
 
 } // namespace
@@ -54,13 +54,13 @@ expected<row_id> admin::enqueue_after(const subscription& queue, new_row job,
                                       std::span<const child_jobs> children) {
   return run(queue, [&](const detail::admin_call& call) -> expected<row_id> {
     if (auto valid = check_run_after(queue, job); !valid)
-      return tl::make_unexpected(valid.error());
+      return std::unexpected(valid.error());
     const bool waits = std::ranges::any_of(
       children, [](const child_jobs& some) { return !some.jobs.empty(); });
     job.delay = waits ? max_delay : duration::zero();
     auto batch = call.batch();
     const auto add = [&] { return add_waiting_job(batch, job, children); };
-    return store::transact(call.link, add).map([&](row_id id) {
+    return store::transact(call.link, add).transform([&](row_id id) {
       for (const auto& some : children)
         call.wake(some.jobs.empty() ? queue : some.queue);
       return id;
@@ -72,9 +72,9 @@ expected<std::vector<child_status>> admin::children(const subscription& queue,
                                                     const value& id) {
   const auto job = show(queue, id);
   if (!job)
-    return tl::make_unexpected(job.error());
+    return std::unexpected(job.error());
   if (!*job)
-    return tl::make_unexpected(
+    return std::unexpected(
       naming(queue)({errc::no_such_job,
                      "there is no job with the id " + id.view().to_display()}));
   const auto run_id

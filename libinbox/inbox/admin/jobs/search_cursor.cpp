@@ -66,7 +66,7 @@ expected<search_cursor> search_cursor::parse(std::string_view text) {
   return cursor;
 }
 
-tl::unexpected<failure> search_cursor::invalid() {
+std::unexpected<failure> search_cursor::invalid() {
   return refuse(errc::invalid_setting, "the cursor does not belong to this "
                                        "search; start again at the first page");
 }

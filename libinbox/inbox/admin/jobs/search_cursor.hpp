@@ -22,7 +22,7 @@ struct search_cursor {
   static expected<search_cursor> parse(std::string_view text);
 
   /// The error for a cursor that no search with these conditions returned.
-  static tl::unexpected<failure> invalid();
+  static std::unexpected<failure> invalid();
 };
 
 } // namespace inbox::detail

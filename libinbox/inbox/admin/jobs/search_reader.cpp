@@ -81,7 +81,7 @@ expected<search_reader> search_reader::open(const admin_call& call,
         {options.id ? &*options.id : nullptr, options.id ? 1U : 0}, call.link,
         call.queue);
     })
-    .map([&](const std::vector<value>& ids) {
+    .transform([&](const std::vector<value>& ids) {
       reader.arguments_ = {ids.empty() ? value{} : ids.front(), options.key,
                            contains_pattern(options.error),
                            options.from.value_or(time_point{}),
@@ -135,7 +135,7 @@ expected<shared_rows> search_reader::scan(const search_cursor& cursor,
             .after_id = !cursor.keys.empty(),
             .search = &query_});
   if (!query)
-    return tl::make_unexpected(query.error());
+    return std::unexpected(query.error());
   if (query->text.empty() || matches_nothing_)
     return nullptr;
   return or_no_dead_letters(read(*query, {}), queue);
@@ -163,7 +163,7 @@ search_reader::previews(std::span<const job_reference> jobs) const {
                                           | std::views::take(ids_per_preview));
                           });
       if (!rows)
-        return tl::make_unexpected(rows.error());
+        return std::unexpected(rows.error());
       for (std::size_t at = 0; at < (*rows)->size(); ++at)
         while (const auto place = places.extract(id_text((*rows)->at(at, 0))))
           found[place.mapped()] = read_job_preview({*rows, at},
@@ -189,9 +189,8 @@ expected<shared_rows> search_reader::read(const statement& query,
     else
       return search_cursor::invalid();
   }
-  return call_->link.execute(query.text, values).map([](const execution& done) {
-    return done.rows;
-  });
+  return call_->link.execute(query.text, values)
+    .transform([](const execution& done) { return done.rows; });
 }
 
 } // namespace inbox::detail

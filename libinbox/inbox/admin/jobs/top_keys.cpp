@@ -66,7 +66,7 @@ expected<key_report> admin::top_keys(const subscription& queue) {
     return key_report{};
   return run(queue, [](const detail::admin_call& call) {
     return store::sample_jobs(call.tables(), key_report::sample_size)
-      .map([](const std::vector<row>& jobs) {
+      .transform([](const std::vector<row>& jobs) {
         return key_report{.keys = worst_backlogs(backlogs_of(jobs, host_now())),
                           .is_sampled = jobs.size() >= key_report::sample_size};
       });

@@ -14,7 +14,7 @@ namespace {
 expected<std::vector<value>> keep_wakeable(const detail::admin_call& call,
                                            std::vector<value> ids) {
   return read_workflow_statuses(call.link, call.sql, call.queue, ids)
-    .map([&ids](workflow_statuses statuses) {
+    .transform([&ids](workflow_statuses statuses) {
       std::erase_if(ids, [&statuses](const value& id) {
         const auto& wait = statuses[id_text(id)].wait;
         return !wait || wait->kind == step_kind::children;
@@ -31,7 +31,7 @@ expected<std::uint64_t> wake_some(const detail::admin_call& call,
                            return keep_wakeable(call, std::move(delayed));
                          });
   if (!waiting)
-    return tl::make_unexpected(waiting.error());
+    return std::unexpected(waiting.error());
   if (dry_run || waiting->empty())
     return waiting->size();
   return store::repeat_after_conflict([&] {
@@ -50,11 +50,12 @@ expected<change_result> wake_in_pages(const detail::admin_call& call,
   const std::size_t page = are_named ? 1 : 128;
   change_result result;
   const auto wake = [&](std::span<const value> some) {
-    return wake_some(call, some, options.dry_run).map([&](std::uint64_t woken) {
-      result.rows += woken;
-      if (are_named && woken == 0)
-        result.missing.push_back(some.front());
-    });
+    return wake_some(call, some, options.dry_run)
+      .transform([&](std::uint64_t woken) {
+        result.rows += woken;
+        if (are_named && woken == 0)
+          result.missing.push_back(some.front());
+      });
   };
   for (std::size_t at = 0; at < ids.size(); at += page) {
     if (at > 0 && options.progress && !options.progress(result.rows))
@@ -64,7 +65,7 @@ expected<change_result> wake_in_pages(const detail::admin_call& call,
     if (!done && some.size() == 1 && ids.size() > 1)
       done = store::leave_row(call.tables(), some[0], done.error(), result);
     if (!done)
-      return tl::make_unexpected(done.error());
+      return std::unexpected(done.error());
   }
   if (result.rows > 0 && !options.dry_run)
     call.wake(call.queue);

@@ -48,7 +48,7 @@ expected<std::optional<needed_index>>
 needed_turn_index(const dialect& sql, const subscription& queue) {
   if (!takes_turns(queue))
     return std::nullopt;
-  return sql.build(queue).map([&](const shared_statements& built) {
+  return sql.build(queue).transform([&](const shared_statements& built) {
     auto index = built->turns()
                    ? advised_index(built->turns()->index, queue.description)
                    : std::nullopt;

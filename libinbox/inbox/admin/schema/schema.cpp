@@ -20,7 +20,7 @@ using detail::admin_call;
 
 expected<const schema_source*> schema_source_of(const pool& target) {
   if (!target.to)
-    return tl::make_unexpected(target.to.error());
+    return std::unexpected(target.to.error());
   if (const auto* source = schema_source::of(**target.to))
     return source;
   return refuse(errc::declaration,
@@ -31,7 +31,7 @@ expected<const schema_source*> schema_source_of(const pool& target) {
 /// Also creates a missing SQLite file, which connecting would refuse.
 expected<const schema_source*> prepare_to_create(const pool& target) {
   return schema_source_of(target).and_then([](const schema_source* source) {
-    return source->create_file().map([source] { return source; });
+    return source->create_file().transform([source] { return source; });
   });
 }
 
@@ -62,7 +62,7 @@ expected<void> add_optional_parts(const admin_call& call,
                                   migration_waits& waits) {
   const auto log_refusal = [&waits](const failure& why) -> expected<void> {
     if (why.is_session_lost())
-      return tl::make_unexpected(why);
+      return std::unexpected(why);
     waits.log(log_level::warning,
               "the migration is incomplete: " + why.message());
     return {};
@@ -81,7 +81,7 @@ expected<void> add_optional_parts(const admin_call& call,
     return repair_sequences(call.link, **call.database.to, call.queue, waits);
   };
   return schema.add_indexes(needed_indexes(**call.database.to, call.queue))
-    .map([](const auto&) {})
+    .transform([](const auto&) {})
     .or_else(log_refusal)
     .and_then([&] { return short_waits.repeat_while_busy(repair); })
     .or_else(log_refusal);
@@ -106,7 +106,7 @@ expected<void> create_described(const admin_call& call,
                                 migration_waits& waits) {
   const auto ddl = call.sql.ddl(call.queue);
   if (!ddl)
-    return tl::make_unexpected(ddl.error());
+    return std::unexpected(ddl.error());
   const auto& name = call.queue.description.name();
   const auto all = split_sql(*ddl, ';');
   std::vector<std::string> tables;
@@ -125,7 +125,7 @@ expected<void> create_described(const admin_call& call,
   };
   return with_migration_lock(call.link, source.lock_for_changes(), create)
     .and_then([&] { return completion_of(call, waits).add_indexes(indexes); })
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 /// @param versions keeps the first result if the call is repeated.
@@ -138,12 +138,12 @@ expected<void> create_all(const admin_call& call, const schema_source& source,
     versions = versions.value_or(now);
   };
   const auto created = is_standard_table(table) || is_standard_outbox(table)
-                         ? migrate_versioned(call, source).map(keep)
+                         ? migrate_versioned(call, source).transform(keep)
                          : create_described(call, source, waits);
   return created.and_then([&] { return schema.add_workflow_tables(); })
     .and_then([&] { return add_optional_parts(call, waits); })
     .and_then([&] { return schema.add_turn_index(); })
-    .map([](bool) {});
+    .transform([](bool) {});
 }
 
 std::vector<std::string> sorted_first_column(const execution& found) {
@@ -169,8 +169,8 @@ expected<migration_result> admin::migrate(std::string_view table) {
         });
       });
     })
-    .map([&versions] { return *versions; })
-    .map_error(naming_table(table));
+    .transform([&versions] { return *versions; })
+    .transform_error(naming_table(table));
 }
 
 expected<std::vector<std::string>>
@@ -181,11 +181,11 @@ admin::standard_queue_names(std::string_view table) {
     const auto schema = (*source)->schema_of(call.sql, description.name());
     return check_standard_version(call.link, **call.database.to, description)
       .and_then([&] { return call.link.execute(schema.list_queues, {}); })
-      .map(sorted_first_column);
+      .transform(sorted_first_column);
   };
   return source.and_then([table](auto) { return any_standard_queue(table); })
     .and_then([&](const subscription& queue) { return run(queue, read_names); })
-    .map_error(naming_table(table));
+    .transform_error(naming_table(table));
 }
 
 expected<process_list> admin::processes(const subscription& queue) {

@@ -15,7 +15,7 @@ namespace inbox {
 expected<subscription> schema_completion::check_tables() const {
   const auto seen = examine(tables_.database, queue_);
   if (!seen)
-    return tl::make_unexpected(seen.error());
+    return std::unexpected(seen.error());
   const auto fault = std::ranges::find_if(seen->found, [](const finding& one) {
     return one.how == finding::level::fault
            && (one.check == "columns" || one.check == "dead letters");
@@ -36,7 +36,7 @@ expected<void> schema_completion::add_workflow_tables_unless(
     if (exist && *exist)
       exist = tables_.exists(name);
   if (!exist || *exist)
-    return exist.map([](bool) {});
+    return exist.transform([](bool) {});
   auto& link = tables_.database;
   return with_migration_lock(
     link, schema_source::of(target_)->lock_for_changes(), [&] {
@@ -53,7 +53,7 @@ expected<void> schema_completion::add_shared_tables() const {
   return control_scope::find(link, tables_.sql, queue_.description.name())
     .and_then([&](control_scope scope) {
       const bool is_first = scope.tables().empty();
-      return scope.create_home(link).map([&] {
+      return scope.create_home(link).transform([&] {
         if (is_first)
           share_control_table(link, tables_.sql, scope.queue_table().name);
       });
@@ -71,7 +71,7 @@ expected<void> schema_completion::add_rate_table() const {
     return {};
   const auto jobs = store::resolve_for_rates(tables_);
   if (!jobs)
-    return tl::make_unexpected(jobs.error());
+    return std::unexpected(jobs.error());
   auto& link = tables_.database;
   const store::executor home{link, tables_.sql, *jobs};
   if (home.exists("inbox_rates").value_or(false))
@@ -94,7 +94,7 @@ schema_completion::add_indexes(std::span<const needed_index> indexes,
                                     .index = index},
                                    waits_, rule);
     if (!built)
-      return tl::make_unexpected(built.error());
+      return std::unexpected(built.error());
     if (*built)
       names.push_back(index.name);
   }
@@ -110,10 +110,10 @@ expected<bool> schema_completion::add_turn_index(on_rival rule) const {
                          return needed_turn_index(tables_.sql, seen.of);
                        });
   if (!index)
-    return tl::make_unexpected(index.error());
+    return std::unexpected(index.error());
   if (!*index)
     return false;
-  return add_indexes({&**index, 1}, rule).map([](const auto& names) {
+  return add_indexes({&**index, 1}, rule).transform([](const auto& names) {
     return !names.empty();
   });
 }

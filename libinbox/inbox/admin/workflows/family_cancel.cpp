@@ -81,7 +81,7 @@ expected<cancel_state> family_cancel::look() {
                                               : expected<void>{};
   return done.and_then([this] { return cancel_children(); })
     .and_then([&] { return follows ? follow_cleanup() : expected<void>{}; })
-    .map(
+    .transform(
       [this] { return has_open_children() ? cancel_state::in_work : state_; });
 }
 
@@ -103,7 +103,7 @@ expected<void> family_cancel::read_job() {
     return {};
   const auto found = store::read_job(tables(), id_);
   if (!found || found->empty())
-    return found.map([](const auto&) {});
+    return found.transform([](const auto&) {});
   run_id_ = store::text_at(found->front(), 0);
   if (store::text_at(found->front(), 1) == cancelled_reason)
     ending_ = ending::cancelled;
@@ -113,7 +113,7 @@ expected<void> family_cancel::read_job() {
   if (options_.report && !run_id_.empty())
     unread_ = store::count_left_mail(tables(), run_id_).value_or(unread_);
   return store::read_cancel_stage(tables(), run_id_)
-    .map([this](store::cancel_stage stage) { stage_ = stage; });
+    .transform([this](store::cancel_stage stage) { stage_ = stage; });
 }
 
 expected<void> family_cancel::cancel_parent() {
@@ -139,7 +139,7 @@ expected<cancel_state> family_cancel::stop_parent() {
   const auto evict = [this](const store::mail_owner& actor) {
     // No worker claims it again before this command does.
     return store::exclude_workers(tables(), actor, host_now() + 2s)
-      .map([](bool) {});
+      .transform([](bool) {});
   };
   const auto taken = store::transact_without_waiting(
     call_.link,
@@ -147,7 +147,7 @@ expected<cancel_state> family_cancel::stop_parent() {
     store::brief_lock_wait);
   if (!taken && !taken.error().is_retryable()
       && taken.error().code() != errc::no_such_job)
-    return tl::make_unexpected(taken.error());
+    return std::unexpected(taken.error());
   return parent_->end_unclaimed();
 }
 
@@ -159,7 +159,7 @@ expected<void> family_cancel::end_parent() {
     state_ = cancel_state::not_found;
   }
   if (!state || *state == cancel_state::in_work)
-    return state.map([](auto) {});
+    return state.transform([](auto) {});
   parent_.reset();
   // The job was released instead, if it has just begun to handle cancels.
   const auto goes_on = read_job().and_then([this] {
@@ -168,7 +168,7 @@ expected<void> family_cancel::end_parent() {
              : store::is_unfinished(tables(), id_);
   });
   if (goes_on != false)
-    return goes_on.map([this](bool) { renew_parent(); });
+    return goes_on.transform([this](bool) { renew_parent(); });
   state_ = *state;
   if (run_id_.empty()
       || (state_ == cancel_state::not_found && ending_ != ending::cancelled))
@@ -189,11 +189,11 @@ expected<void> family_cancel::ask_to_clean_up() {
     return record_request().and_then([&](cancel_state recorded) {
       if (stage_ != store::cancel_stage::delivered)
         children = store::read_unfinished_children(tables(), run_id_);
-      return children.map([recorded](const auto&) { return recorded; });
+      return children.transform([recorded](const auto&) { return recorded; });
     });
   });
   if (!state)
-    return tl::make_unexpected(state.error());
+    return std::unexpected(state.error());
   if (*state == cancel_state::not_found)
     return end_parent();
   state_ = *state;
@@ -207,7 +207,7 @@ expected<void> family_cancel::ask_to_clean_up() {
 /// before its next wait.
 expected<cancel_state> family_cancel::record_request() {
   if (const auto locked = store::lock_unfinished(tables(), id_); locked != true)
-    return locked.map([](bool) { return cancel_state::not_found; });
+    return locked.transform([](bool) { return cancel_state::not_found; });
   const auto now = call_.link.clock().value_or(host_now());
   return store::set_cancel_forced(tables(), run_id_, false, now)
     .and_then([&] { return store::read_cancel_stage(tables(), run_id_); })
@@ -219,7 +219,7 @@ expected<cancel_state> family_cancel::record_request() {
         .and_then(
           [&](bool) { return store::is_parked(tables(), id_, run_id_, now); });
     })
-    .map([](bool is_sure) {
+    .transform([](bool is_sure) {
       return is_sure ? cancel_state::cleaning_up : cancel_state::requested;
     });
 }
@@ -249,7 +249,7 @@ family_cancel::take_children(std::vector<child_status> children) {
                          .queue = queue_,
                          .now = host_now()},
                         options_.stop, run_id_, std::move(children))
-    .map([this](const std::vector<child_status>& left) {
+    .transform([this](const std::vector<child_status>& left) {
       untried_.assign(left.begin(), left.end());
     });
 }
@@ -263,7 +263,7 @@ expected<void> family_cancel::cancel_children() {
     if (auto started = start(untried_.front()); !started)
       return started;
   if (child_error_ && !has_open_children())
-    return tl::make_unexpected(*child_error_);
+    return std::unexpected(*child_error_);
   return {};
 }
 
@@ -285,7 +285,7 @@ family_cancel::look_at(std::list<family_cancel>::iterator child) {
   if (state && child->is_open())
     return {};
   if (!state && !store::concerns_rows(child->tables(), state.error()))
-    return tl::make_unexpected(state.error());
+    return std::unexpected(state.error());
   if (!state && !child_error_)
     child_error_ = failure{state.error().code(),
                            "the child " + id_text(child->id_)

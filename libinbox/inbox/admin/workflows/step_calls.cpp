@@ -48,12 +48,13 @@ add_children_to_steps(const store::executor& tables,
     if (step.state != step_state::timed_out)
       step.state = step_state::waiting;
   }
-  return store::read_child_results(tables, listed).map([&all](auto whole) {
-    for (auto& child : whole) {
-      auto& step = step_of_child(all, child);
-      step.children.push_back(std::move(child));
-    }
-  });
+  return store::read_child_results(tables, listed)
+    .transform([&all](auto whole) {
+      for (auto& child : whole) {
+        auto& step = step_of_child(all, child);
+        step.children.push_back(std::move(child));
+      }
+    });
 }
 
 /// Children that an operator has to look at are listed first.
@@ -90,7 +91,7 @@ void mark_unread_signals(std::vector<step_summary>& all) {
 expected<void> count_mailbox(const detail::admin_call& call,
                              std::string_view run_id, step_record& mailbox) {
   return store::count_unread(call.tables(), run_id)
-    .map([&](const std::vector<row>& topics) {
+    .transform([&](const std::vector<row>& topics) {
       auto counts = nlohmann::json::object();
       for (const auto& topic : topics)
         counts[store::text_at(topic, 0)] = to_count(topic.at(1));
@@ -118,7 +119,7 @@ expected<std::vector<step_summary>>
 summarize_run(const detail::admin_call& call, std::string_view run_id) {
   auto records = store::read_steps(call.tables(), run_id);
   if (!records)
-    return tl::make_unexpected(std::move(records).error());
+    return std::unexpected(std::move(records).error());
   // The waiting signals of a race have the race's own record beside them.
   std::erase_if(*records, [](const step_record& record) {
     return is_companion(record)
@@ -130,7 +131,7 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
       record.result.reset(); // its position in the mailbox
     if (record.kind == step_kind::mailbox)
       if (auto counted = count_mailbox(call, run_id, record); !counted)
-        return tl::make_unexpected(std::move(counted).error());
+        return std::unexpected(std::move(counted).error());
   }
   expand_agenda(*records);
   std::vector<step_summary> all(records->size());
@@ -143,7 +144,7 @@ summarize_run(const detail::admin_call& call, std::string_view run_id) {
       std::ranges::stable_sort(children, {}, listing_rank);
       return add_children_to_steps(call.tables(), all, children);
     })
-    .map([&all] { return std::move(all); });
+    .transform([&all] { return std::move(all); });
 }
 
 } // namespace
@@ -155,7 +156,7 @@ expected<std::vector<step_summary>> admin::steps(const subscription& queue,
     return std::vector<step_summary>{};
   const auto found = show(queue, id);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (!*found)
     return refuse(errc::no_such_job,
                   "there is no job with the id " + id.view().to_display());

@@ -25,18 +25,18 @@ expected<std::set<std::string>> find_ended_ids(const detail::admin_call& call,
                                                std::span<const value> texts) {
   const auto ids = read_ids(texts, call.link, queue);
   if (!ids)
-    return tl::make_unexpected(ids.error());
+    return std::unexpected(ids.error());
   std::set<std::string> ended;
   for (const auto& id : *ids)
     ended.insert(id_text(id));
   const auto erase_unfinished = [&](std::span<const value> some, std::size_t) {
     return store::read_unfinished_ids({call.link, call.sql, queue}, some)
-      .map([&ended](const std::vector<row>& found) {
+      .transform([&ended](const std::vector<row>& found) {
         for (const auto& job : found)
           ended.erase(id_text(job.at(0)));
       });
   };
-  return store::in_chunks(*ids, erase_unfinished).map([&ended] {
+  return store::in_chunks(*ids, erase_unfinished).transform([&ended] {
     return std::move(ended);
   });
 }

@@ -15,7 +15,7 @@ expected<follow_up_job> signals_job(const mail_address& to,
                                     const nlohmann::json& content,
                                     std::string_view from) {
   if (auto fits = detail::check_step_value(content.dump()); !fits)
-    return tl::make_unexpected(std::move(fits).error());
+    return std::unexpected(std::move(fits).error());
   request.update({{"queue", to.queue}, {"value", content}});
   if (to.id.empty())
     request.update({{"key", to.key}, {"start", store::initial_state}});

@@ -24,7 +24,7 @@ public:
     const pending_write all{.write = &replies, .id = writes.front().id};
     const auto insert = [&] { return replies.apply(batch, {&all, 1}); };
     return batch.is_last_try ? store::write_optional(batch.database, insert)
-                                 .map([](const auto&) {})
+                                 .transform([](const auto&) {})
                              : insert();
   }
 

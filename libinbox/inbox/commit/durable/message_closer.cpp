@@ -33,7 +33,7 @@ expected<void> message_closer::run(write_batch& batch, store::mail_owner job,
                        ? store::read_agenda(batch.tables(), job.run_id)
                        : "";
   if (!saved)
-    return tl::make_unexpected(saved.error());
+    return std::unexpected(saved.error());
   message_closer closer{batch, std::move(job)};
   closer.agenda = {closer.job_.run_id, *saved};
   return use(closer).and_then([&closer] { return closer.finish(); });
@@ -60,8 +60,7 @@ expected<void> message_closer::end(const mail_item& message, const failure& why,
     return take_out(message);
   if (open.entry && cause != end_cause::failure)
     return {}; // Its promise ends by itself.
-  auto ended = end_message(address_, agenda, open, tl::make_unexpected(why),
-                           cause);
+  auto ended = end_message(address_, agenda, open, std::unexpected(why), cause);
   if (!ended.copy)
     return add(std::move(ended));
   if (!is_typed)
@@ -82,14 +81,14 @@ expected<void> message_closer::take_out(mail_item message) const {
 expected<void> message_closer::end(actor_agenda::entry due, const failure& why,
                                    end_cause cause) {
   return add(end_message(address_, agenda, open_message{std::move(due)},
-                         tl::make_unexpected(why), cause));
+                         std::unexpected(why), cause));
 }
 
 expected<void> message_closer::discard(const mail_item& message,
                                        const failure& why) {
   actor_agenda none;
   const open_message open{message.json, message.message_key.value_or(""), none};
-  return add(end_message(address_, none, open, tl::make_unexpected(why),
+  return add(end_message(address_, none, open, std::unexpected(why),
                          end_cause::removal));
 }
 
@@ -100,7 +99,7 @@ expected<void> message_closer::end_all(const failure& why, end_cause cause) {
                                      store::actor_topic, last, page_size,
                                      INT32_MAX);
     if (!page)
-      return tl::make_unexpected(std::move(page).error());
+      return std::unexpected(std::move(page).error());
     for (auto& stored : *page) {
       last = stored.ordinal;
       mail_item message{.number = last,
@@ -154,7 +153,7 @@ expected<void> message_closer::write_notices() {
     const auto unless_missing = [](std::optional<failure> why) {
       return !why || why->code() == errc::schema
                ? expected<void>{}
-               : tl::make_unexpected(std::move(*why));
+               : std::unexpected(std::move(*why));
     };
     if (auto done = notices.first == address_.table
                       ? insert()
@@ -184,7 +183,7 @@ expected<void> message_closer::finish() {
     .and_then([&] {
       return store::read_replies(tables, requests, store::max_repeated_reply);
     })
-    .map([this](std::vector<store::stored_reply> stored) {
+    .transform([this](std::vector<store::stored_reply> stored) {
       std::erase_if(stored, store::is_left_out);
       std::ranges::move(stored, std::back_inserter(batch_->replies));
     });
@@ -203,7 +202,7 @@ expected<void> end_requests(write_batch& batch, const settlement& end,
   const auto keyed = store::read_requests(batch.tables(), job.run_id,
                                           !has_successor);
   if (!keyed || (keyed->empty() && !is_cancel))
-    return keyed.map([](const auto&) {});
+    return keyed.transform([](const auto&) {});
   const auto fail_all = [&](message_closer& closer) {
     auto done = is_cancel ? closer.end_all(unanswered_request(end, "answered"),
                                            end_cause::cancel)
@@ -219,7 +218,7 @@ expected<void> end_requests(write_batch& batch, const settlement& end,
   return store::write_optional(
            batch.database,
            [&] { return message_closer::run(batch, job, fail_all); })
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 } // namespace inbox

@@ -27,7 +27,7 @@ expected<std::string> answer_for(const expected<std::string>& outcome,
   if (cause == end_cause::failure)
     return refuse(errc::handler_failed,
                   "the message was set aside: " + outcome.error().message());
-  return outcome.map_error(store::as_answer);
+  return outcome.transform_error(store::as_answer);
 }
 
 /// Earlier releases have not named the sender's key.

@@ -26,7 +26,7 @@ expected<void> keep_as_told(write_batch& batch, const pending_write& job,
       return store::set_column(batch.tables(), column_role::payload,
                                {job.id, 1}, {&text, 1});
     })
-    .map([&job] {
+    .transform([&job] {
       job.end->error = std::string{store::sender_was_told}
                        + to_printable(job.end->error, longest_reason);
     });
@@ -52,7 +52,7 @@ expected<void> tell_sender(write_batch& batch, const pending_write& job,
                           .key = message.key.value_or("")},
                          none,
                          {message.json, message.message_key.value_or(""), none},
-                         tl::make_unexpected(why), end_cause::undelivered);
+                         std::unexpected(why), end_cause::undelivered);
   auto done = end.reply ? store::insert_replies(batch.tables(),
                                                 {&*end.reply, 1}, batch.now)
                         : expected<void>{};
@@ -86,7 +86,7 @@ public:
       };
       if (auto told = batch.is_last_try
                         ? store::write_optional(batch.database, tell)
-                            .map([](const auto&) {})
+                            .transform([](const auto&) {})
                         : tell();
           !told)
         return told;

@@ -14,11 +14,11 @@ expected<void> require_role(const subscription& queue, column_role role,
                             const std::string& purpose) {
   if (queue.description.has(role))
     return {};
-  return tl::make_unexpected(failure{
+  return std::unexpected(failure{
     errc::missing_role,
     purpose + " needs a column with the role " + std::string{to_string(role)}}
-                               .in_subscription(queue.name)
-                               .on_table(queue.description.name().qualified()));
+                           .in_subscription(queue.name)
+                           .on_table(queue.description.name().qualified()));
 }
 
 expected<void> check_children_of(const table& parents,
@@ -62,7 +62,7 @@ expected<std::size_t> check_fan_out(const subscription& queue,
                   std::to_string(count) + " children are more than the limit "
                     + "of " + std::to_string(max_children)
                     + "; give each child more work");
-  return valid.map([count] { return count; });
+  return valid.transform([count] { return count; });
 }
 
 bool has_child_with_key(const subscription& queue, const child_jobs& children,
@@ -113,16 +113,16 @@ expected<std::vector<row_id>> insert_child_jobs(write_batch& batch,
     jobs.position(column_role::parent).value_or(0));
   auto rows = rows_of(children.queue, children.jobs, batch.now);
   rows.at = [&, plain = rows.at](std::size_t at, row_values& row) {
-    return plain(at, row).map(
+    return plain(at, row).transform(
       [&] { put_link(column, key + ":" + std::to_string(first + at), row); });
   };
   std::vector<row_id> ids;
   const auto run_insert = [&](const insertion& insert) {
-    return run(batch.database, insert).map([&ids](const auto& added) {
+    return run(batch.database, insert).transform([&ids](const auto& added) {
       ids.insert(ids.end(), added.begin(), added.end());
     });
   };
-  return insertions{batch.sql, jobs, run_insert}.add(rows).map(
+  return insertions{batch.sql, jobs, run_insert}.add(rows).transform(
     [&ids] { return std::move(ids); });
 }
 

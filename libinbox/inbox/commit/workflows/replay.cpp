@@ -52,7 +52,7 @@ expected<replay::decision> replay::reach(step_kind kind,
                                          std::optional<duration> timeout,
                                          time_point now) {
   if (auto taken = take_name(name); !taken)
-    return tl::make_unexpected(std::move(taken).error());
+    return std::unexpected(std::move(taken).error());
   if (kind == step_kind::signal)
     current_.read_signals.emplace_back(name);
   current_.has_children |= kind == step_kind::children;
@@ -76,7 +76,7 @@ expected<replay::decision> replay::reach(step_kind kind,
 /// The record has no position, so that those of running workflows stay valid.
 expected<replay::decision> replay::reach_change(const std::string& name,
                                                 time_point now) {
-  return detail::check_step_name(name).map([&] {
+  return detail::check_step_name(name).transform([&] {
     const auto [entry, is_new] = recorded_.try_emplace({step_kind::step, name});
     if (is_new)
       entry->second = {.name = name,

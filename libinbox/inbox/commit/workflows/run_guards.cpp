@@ -20,7 +20,7 @@ expected<store::run_counts> check_rounds(const store::executor& tables,
   auto counts = store::read_run_counts(tables, run_ids);
   for (const auto& run : runs)
     if (counts && (*counts)[std::string{run.run_id}].round != run.round)
-      return tl::make_unexpected(lease_lost_error());
+      return std::unexpected(lease_lost_error());
   return counts;
 }
 

@@ -50,7 +50,7 @@ expected<void> step_write::start_runs(write_batch& batch,
       proposed.emplace_back(write.run_id);
     }
   return store::start_runs(batch.tables(), ids, proposed)
-    .map([&starting](std::vector<std::string> actual) {
+    .transform([&starting](std::vector<std::string> actual) {
       for (std::size_t at = 0; at < actual.size(); ++at)
         starting[at]->stored_run_id_ = std::move(actual[at]);
     });
@@ -64,7 +64,7 @@ expected<void> step_write::check_rounds(const store::executor& tables,
         !write.starts_run || write.stored_run_id_ != write.run_id)
       runs.push_back(
         {.run_id = write.stored_run_id(), .round = write.stored_round});
-  return inbox::check_rounds(tables, runs).map([](const auto&) {});
+  return inbox::check_rounds(tables, runs).transform([](const auto&) {});
 }
 
 expected<void> step_write::apply_one(write_batch& batch,
@@ -85,7 +85,7 @@ expected<void> step_write::apply_one(write_batch& batch,
   // A cancel that came first would not reach these children.
   const auto is_too_late = children.empty() ? false : is_cancelled(tables);
   if (!is_too_late)
-    return tl::make_unexpected(is_too_late.error());
+    return std::unexpected(is_too_late.error());
   for (const auto& step :
        std::span{added}.first(added.size() - (*is_too_late ? 1 : 0)))
     store::append_step(run, step,
@@ -97,7 +97,7 @@ expected<void> step_write::apply_one(write_batch& batch,
       children);
   if (!is_snoozed(job) || (!awaited && !restart))
     return {};
-  return (awaited ? park(batch, inserted) : false).map([&](bool waits) {
+  return (awaited ? park(batch, inserted) : false).transform([&](bool waits) {
     if (!waits)
       make_due_now(batch, job);
   });
@@ -147,7 +147,7 @@ expected<void> step_write::park_for_mail(write_batch& batch,
   for (const auto& wait : waits)
     run_ids.emplace_back(wait.run_id);
   return store::read_run_counts(batch.tables(), run_ids)
-    .map([&](const store::run_counts& counts) {
+    .transform([&](const store::run_counts& counts) {
       wait_for_mail(batch, waits, counts, overwritten);
     });
 }
@@ -167,7 +167,8 @@ expected<bool> step_write::is_cancelled(const store::executor& tables) const {
     return false;
   return store::read_step_state(tables, stored_run_id(),
                                 {.name = "cancel", .kind = step_kind::cancel})
-    .map([](const auto& state) { return state == step_state::cancelled; });
+    .transform(
+      [](const auto& state) { return state == step_state::cancelled; });
 }
 
 /// The job's row is locked, so a sender or a last child either has committed
@@ -178,7 +179,7 @@ expected<bool> step_write::park(write_batch& batch,
   const auto tables = batch.tables();
   const auto& [record, names, last_ordinal] = *awaited;
   if (const auto cancelled = is_cancelled(tables); cancelled != false)
-    return cancelled.map([](bool) { return false; });
+    return cancelled.transform([](bool) { return false; });
   if (record.kind == step_kind::children)
     return store::waits_for_children(tables, stored_run_id(), record.name);
   if (record.kind == step_kind::message)
@@ -201,7 +202,7 @@ expected<bool> step_write::park_for_signal(const store::executor& tables,
                                            const step_record& wait,
                                            std::vector<value>& inserted) const {
   return store::read_step_state(tables, stored_run_id(), wait)
-    .map([&](auto now) {
+    .transform([&](auto now) {
       if (!now)
         store::append_step(stored_run_id(), wait, inserted);
       return !now || *now == step_state::waiting;

@@ -25,12 +25,12 @@ auto call_event(std::unique_ptr<lent_client> client, const Function& function,
     try {
       return function(*client, argument);
     } catch (...) {
-      return tl::make_unexpected(
+      return std::unexpected(
         exception_failure(errc::statement, "the custom function: "));
     }
   }();
   if (auto misuse = client->let_go(); misuse && done)
-    return result{tl::make_unexpected(std::move(*misuse))};
+    return result{std::unexpected(std::move(*misuse))};
   if constexpr (std::is_same_v<result, expected<shared_rows>>)
     if (done && !*done)
       done = std::make_shared<const row_set>();

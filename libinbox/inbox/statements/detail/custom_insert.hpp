@@ -19,7 +19,7 @@ inline expected<statement> custom_insert(const dialect& sql,
                                          const table& target) {
   const auto custom = find_custom(target.custom(), event::insert, sql.name());
   if (!custom)
-    return tl::make_unexpected(custom.error());
+    return std::unexpected(custom.error());
   std::string_view text = (*custom)->texts.front();
   text = text.substr(0, text.find_last_not_of(" \t\r\n;") + 1);
   statement insert;

@@ -43,7 +43,7 @@ job_keys::job_ids job_keys::add_once(const runner& run,
     return find(run, keys_);
   });
   if (!known)
-    return tl::make_unexpected(known.error());
+    return std::unexpected(known.error());
   if (known->empty())
     return add_new(run, add, 0, keys_.size());
   std::vector<row_id> ids;
@@ -68,9 +68,9 @@ job_keys::job_ids job_keys::add_new(const runner& run, const job_adder& add,
   const auto keys = key_span{keys_}.subspan(first, count);
   for (const auto& key : keys)
     if (auto valid = check_key_age(key); !valid)
-      return tl::make_unexpected(valid.error());
+      return std::unexpected(valid.error());
   return add(first, count).and_then([&](std::vector<row_id> ids) {
-    return store(run, keys, ids).map([&ids] { return std::move(ids); });
+    return store(run, keys, ids).transform([&ids] { return std::move(ids); });
   });
 }
 
@@ -98,7 +98,7 @@ expected<void> job_keys::store(const runner& run, key_span keys,
       return run(std::make_shared<const statement>(std::move(texts.store)),
                  values);
     })
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 expected<std::vector<value>> job_keys::find(const runner& run,

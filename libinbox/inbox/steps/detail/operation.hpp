@@ -30,7 +30,7 @@ expected<std::string> to_reply(const T& reply) {
 template <class T>
 expected<std::string> to_reply(const expected<T>& reply) {
   if constexpr (std::is_void_v<T>)
-    return reply.map([] { return std::string{"null"}; });
+    return reply.transform([] { return std::string{"null"}; });
   else
     return reply.and_then([](const T& given) { return to_reply(given); });
 }
@@ -180,7 +180,7 @@ public:
 
   void accept_failure([[maybe_unused]] failure why) override {
     if constexpr (HasPolicy)
-      this->value_.emplace(tl::unexpect, std::move(why));
+      this->value_.emplace(std::unexpect, std::move(why));
   }
 
 private:
@@ -231,10 +231,10 @@ expected<T> read_result(const nlohmann::json& result) {
     else if constexpr (std::is_same_v<T, std::string>)
       return stored;
     else
-      return expected<T>{tl::in_place, stored_value<T>::read(parse_stored(
-                                         stored.empty() ? "null" : stored))};
+      return expected<T>{std::in_place, stored_value<T>::read(parse_stored(
+                                          stored.empty() ? "null" : stored))};
   } catch (...) {
-    return tl::make_unexpected(
+    return std::unexpected(
       exception_failure(errc::undecodable,
                         "the request has run, but its reply cannot be read: "));
   }
@@ -253,14 +253,14 @@ public:
 
   void accept_child(expected<std::string> child) override {
     if (!child)
-      results_.emplace_back(tl::unexpect, std::move(child).error());
+      results_.emplace_back(std::unexpect, std::move(child).error());
     else if constexpr (std::is_void_v<T>)
       results_.emplace_back();
     else if constexpr (std::is_same_v<T, std::string>)
       results_.emplace_back(std::move(*child));
     else
       results_.emplace_back(
-        tl::in_place, parse_stored(child->empty() ? "null" : *child).get<T>());
+        std::in_place, parse_stored(child->empty() ? "null" : *child).get<T>());
   }
 
   std::vector<expected<T>> await_resume() {

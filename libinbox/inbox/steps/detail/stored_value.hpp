@@ -63,11 +63,11 @@ requires(!json_convertible<expected<T>>) struct stored_value<expected<T>> {
   }
   static expected<T> read(const nlohmann::json& stored) {
     if (stored.contains("error"))
-      return tl::make_unexpected(read_failure(stored));
+      return std::unexpected(read_failure(stored));
     if constexpr (std::is_void_v<T>)
       return {};
     else
-      return expected<T>{tl::in_place,
+      return expected<T>{std::in_place,
                          stored_value<T>::read(stored.at("value"))};
   }
 };

@@ -23,7 +23,7 @@ expected<void> floor_survey::run(const executor& tables,
 }
 
 expected<void> floor_survey::follow_writers(const executor& tables) {
-  return read_writers(tables).map([this](table_writers open) {
+  return read_writers(tables).transform([this](table_writers open) {
     // An INSERT that sets an id of its own may be ahead of the sequence.
     if (open.incarnation != writers_.incarnation || claimed_id_ > open.last_id)
       *this = {};
@@ -49,7 +49,7 @@ expected<void> floor_survey::read_floor(const executor& tables, instant now) {
   (sweeps ? sweeps_ : steps_).on_run(cost, now + cost);
   if (sweeps && !found)
     floor_ = {};
-  return std::move(found).map(
+  return std::move(found).transform(
     [this](key_floor raised) { floor_ = std::move(raised); });
 }
 

@@ -44,7 +44,7 @@ public:
       .and_then([&] {
         return in_chunks(ids, [this](auto some, auto) { return search(some); });
       })
-      .map([this] { return std::move(found_); });
+      .transform([this] { return std::move(found_); });
   }
 
 private:
@@ -114,7 +114,8 @@ expected<std::vector<value>> first_due_jobs(const executor& queue,
   };
   return queue
     .run("SELECT {id} FROM {jobs}??", {where_claimable(jobs, now), ending})
-    .map([](const execution& found) { return first_values(*found.rows); });
+    .transform(
+      [](const execution& found) { return first_values(*found.rows); });
 }
 
 expected<std::vector<unclaimable_job>>
@@ -133,7 +134,7 @@ expected<std::size_t> hash_content(const executor& queue, const value& id) {
     [content](const table_column& column) { return column.role == content; });
   const sql::fragment names = [&](sql::writer& out) { out.names(columns); };
   return queue.rows("SELECT ? FROM {jobs} WHERE {id} = ?", {names, id})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::size_t hash = 0;
       for (const auto& job : found)
         for (std::size_t at = 0; at < job.size(); ++at)

@@ -37,28 +37,29 @@ find_snapshot_holder(const executor& tables) {
   if (!has_vacuum(tables))
     return std::nullopt;
   return tables.rows(oldest_holder)
-    .map([](const std::vector<row>& found) -> std::optional<snapshot_holder> {
-      if (found.empty())
-        return std::nullopt;
-      const auto& oldest = found.front();
-      snapshot_holder holder{
-        .kind = text_at(oldest, 0),
-        .id = text_at(oldest, 1),
-        .client = text_at(oldest, 2),
-        .transactions = oldest.at(3).as_integer().value_or(0),
-        .seconds = oldest.at(4).as_real()};
-      if (holder.seconds ? *holder.seconds < ordinary_seconds
-                         : holder.transactions < ordinary_transactions)
-        return std::nullopt;
-      return holder;
-    });
+    .transform(
+      [](const std::vector<row>& found) -> std::optional<snapshot_holder> {
+        if (found.empty())
+          return std::nullopt;
+        const auto& oldest = found.front();
+        snapshot_holder holder{
+          .kind = text_at(oldest, 0),
+          .id = text_at(oldest, 1),
+          .client = text_at(oldest, 2),
+          .transactions = oldest.at(3).as_integer().value_or(0),
+          .seconds = oldest.at(4).as_real()};
+        if (holder.seconds ? *holder.seconds < ordinary_seconds
+                           : holder.transactions < ordinary_transactions)
+          return std::nullopt;
+        return holder;
+      });
 }
 
 expected<std::int64_t> count_dead_versions(const executor& tables) {
   return tables
     .rows("SELECT pg_stat_get_dead_tuples(to_regclass(?::text))",
           {tables.sql.quote_table(*tables.of.name)})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       return found.front().at(0).as_integer().value_or(0);
     });
 }
@@ -73,7 +74,7 @@ read_primary_key_size(const executor& tables) {
           "pg_index JOIN pg_class ON oid = indrelid WHERE indisprimary AND "
           "indrelid = to_regclass(?::text)",
           {tables.sql.quote_table(*tables.of.name)})
-    .map([](const std::vector<row>& found) -> std::optional<index_size> {
+    .transform([](const std::vector<row>& found) -> std::optional<index_size> {
       if (found.empty())
         return std::nullopt;
       return index_size{.name = text_at(found.front(), 0),

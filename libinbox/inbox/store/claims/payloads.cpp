@@ -16,12 +16,12 @@ expected<rows_by_id> select_by_ids(const executor& tables,
       .rows(
         "SELECT {id}, ? FROM {jobs} WHERE {id} IN (?) AND {filter:in_queue}",
         {sql::literal(columns), some})
-      .map([&all](const std::vector<row>& found) {
+      .transform([&all](const std::vector<row>& found) {
         for (const auto& job : found)
           all.emplace(id_text(job.at(0)), job);
       });
   };
-  return in_chunks(ids, read).map([&all] { return std::move(all); });
+  return in_chunks(ids, read).transform([&all] { return std::move(all); });
 }
 
 } // namespace

@@ -28,11 +28,11 @@ public:
   expected<std::uint32_t> run() {
     const auto behind = find_behind();
     if (!behind || behind->empty())
-      return behind.map([](const auto&) { return 0U; });
+      return behind.transform([](const auto&) { return 0U; });
     const auto lease = [&] {
       return lock(*behind).and_then([&] { return lease_unbroken(*behind); });
     };
-    return transact_pipelined(tables_.database, lease).map([this] {
+    return transact_pipelined(tables_.database, lease).transform([this] {
       return append();
     });
   }
@@ -74,7 +74,7 @@ private:
                claimed_columns(records_, max_run_payload),
                by_primary_key(tables_.sql), some,
                for_update(tables_.sql, true)})
-        .map([this](const std::vector<row>& found) {
+        .transform([this](const std::vector<row>& found) {
           for (const auto& record : found)
             if (time_in(cell(record, column_role::retry_after))
                   .value_or(time_point::max())

@@ -60,13 +60,14 @@ shared_probe::run(connection& database, std::span<const question> asked,
         values.push_back(
           value::copy_of(value_of(param, with).value_or(value_view{})));
   }
-  return database.execute_probe(text_, values).map([&](const execution& read) {
-    std::vector<std::size_t> due;
-    for (const auto& each : asked)
-      if (read.rows->size() == 1 && !read.rows->at(0, each.queue).is_null())
-        due.push_back(each.queue);
-    return due;
-  });
+  return database.execute_probe(text_, values)
+    .transform([&](const execution& read) {
+      std::vector<std::size_t> due;
+      for (const auto& each : asked)
+        if (read.rows->size() == 1 && !read.rows->at(0, each.queue).is_null())
+          due.push_back(each.queue);
+      return due;
+    });
 }
 
 } // namespace inbox::store

@@ -68,7 +68,7 @@ expected<std::set<std::int64_t>> read_priorities(const executor& tables) {
       "priority LIMIT 1",
       {sql::of_group_for_range(*tables.of.jobs), after_last});
     if (!next)
-      return tl::make_unexpected(next.error());
+      return std::unexpected(next.error());
     if (next->empty()
         || !found.insert(next->front().at(0).as_integer().value_or(0)).second)
       break;
@@ -82,7 +82,7 @@ expected<std::set<std::int64_t>> read_priority_below(const executor& tables,
     .rows("SELECT priority FROM {jobs} WHERE ? AND {unfinished} AND priority < "
           "? ORDER BY {group} DESC, priority DESC LIMIT 1",
           {sql::of_group_for_range(*tables.of.jobs), priority})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::set<std::int64_t> below;
       for (const auto& job : found)
         below.insert(job.at(0).as_integer().value_or(0));
@@ -111,16 +111,18 @@ find_first_waiting(const executor& tables, const priority_mark& from,
           "{group}, ?run_at, id LIMIT 1",
           {sql::of_group_for_range(*tables.of.jobs), conditions,
            is_at_or_after(from.position), priority_first(tables)})
-    .map([](const std::vector<row>& found) -> std::optional<claim_position> {
-      if (found.empty())
-        return std::nullopt;
-      // Not every time before 1970 can be bound again, such as -infinity.
-      const auto due = found.front().at(0).as_time();
-      if (due < time_point{})
-        return claim_position{};
-      return claim_position{
-        .due = due, .id = found.front().at(1).as_integer().value_or(lowest_id)};
-    });
+    .transform(
+      [](const std::vector<row>& found) -> std::optional<claim_position> {
+        if (found.empty())
+          return std::nullopt;
+        // Not every time before 1970 can be bound again, such as -infinity.
+        const auto due = found.front().at(0).as_time();
+        if (due < time_point{})
+          return claim_position{};
+        return claim_position{
+          .due = due,
+          .id = found.front().at(1).as_integer().value_or(lowest_id)};
+      });
 }
 
 expected<std::uint32_t> count_unfinished(const executor& tables,
@@ -129,7 +131,7 @@ expected<std::uint32_t> count_unfinished(const executor& tables,
     .rows("SELECT count(*) FROM (SELECT 1 FROM {jobs} WHERE {in_queue} AND "
           "{unfinished} LIMIT ?) AS jobs",
           {sql::literal(std::to_string(most))})
-    .map([](const std::vector<row>& count) {
+    .transform([](const std::vector<row>& count) {
       return static_cast<std::uint32_t>(
         count.at(0).at(0).as_integer().value_or(0));
     });
@@ -150,7 +152,7 @@ expected<table_writers> read_writers(const executor& tables) {
           "AND mode = 'RowExclusiveLock' AND database = "
           "(SELECT oid FROM pg_database WHERE datname = current_database())",
           {name, name})
-    .map([](const std::vector<row>& locks) {
+    .transform([](const std::vector<row>& locks) {
       table_writers writers;
       for (const auto& lock : locks) {
         writers.incarnation = text_at(lock, 0);
@@ -185,7 +187,8 @@ expected<key_floor> raise_floor(const executor& tables, const key_floor& from,
           {from.id, target, value::copy_of(old.at(old_keys)),
            value::copy_of(old.at(old_heads)),
            sql::prefer_ordered_index(*tables.of.jobs), target, lowest_heads()})
-    .map([target](const auto& heads) { return floor_from(heads, target); });
+    .transform(
+      [target](const auto& heads) { return floor_from(heads, target); });
 }
 
 /// The order selects the claim index, which meets finished jobs in the order
@@ -196,7 +199,8 @@ expected<key_floor> find_floor(const executor& tables, std::int64_t target) {
           "{jobs} WHERE {in_queue} AND {unfinished} ORDER BY ?run_at, id "
           "OFFSET 0) AS jobs WHERE partition_key IS NOT NULL AND id < ? ?",
           {priority_first(tables), target, lowest_heads()})
-    .map([target](const auto& heads) { return floor_from(heads, target); });
+    .transform(
+      [target](const auto& heads) { return floor_from(heads, target); });
 }
 
 } // namespace inbox::store

@@ -50,8 +50,8 @@ public:
     const auto precedes = database_.execute(
       precedes_query, std::vector<value>{to_.schema(), from_.schema()});
     if (!precedes)
-      return tl::make_unexpected(precedes.error());
-    return grants().map([&](statements steps) {
+      return std::unexpected(precedes.error());
+    return grants().transform([&](statements steps) {
       steps.insert(steps.begin(), create_statement());
       if (precedes->rows->size() > 0) {
         steps.push_back(copy_statement());
@@ -125,7 +125,7 @@ private:
   expected<statements> grants() const {
     return database_
       .execute(grants_query, std::vector<value>{sql_.quote_table(from_)})
-      .map([this](const execution& found) {
+      .transform([this](const execution& found) {
         statements steps;
         for (std::size_t i = 0; i < found.rows->size(); ++i)
           steps.emplace_back("GRANT ")
@@ -168,7 +168,7 @@ expected<void> migrate_control_table(connection& database, const dialect& sql,
                                     control_table_name(queue_table)};
   const auto steps = migration.plan();
   if (!steps)
-    return tl::make_unexpected(steps.error());
+    return std::unexpected(steps.error());
   auto done = migration.run(*steps, true);
   // A role that may only read the old table may not lock it.
   if (!done && done.error().code() == errc::statement)
@@ -176,7 +176,7 @@ expected<void> migrate_control_table(connection& database, const dialect& sql,
   if (!done && home.exists(database).value_or(false))
     return {}; // another process was faster
   if (!done && is_control_refusal(done.error()))
-    return tl::make_unexpected(migration.with_script(done.error(), *steps));
+    return std::unexpected(migration.with_script(done.error(), *steps));
   return done;
 }
 

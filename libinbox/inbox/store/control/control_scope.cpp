@@ -14,7 +14,8 @@ expected<control_scope> control_scope::find(connection& database,
     .and_then([&](const std::optional<resolved_table>& found) {
       control_scope scope{sql, queue_table,
                           found.value_or(resolved_table::assumed(queue_table))};
-      return scope.locate(database).map([&scope] { return std::move(scope); });
+      return scope.locate(database).transform(
+        [&scope] { return std::move(scope); });
     });
 }
 
@@ -25,7 +26,7 @@ expected<void> control_scope::locate(connection& database) {
   blind_spot_.reset();
   const auto found = resolve_table(database, *sql_, control_table_name(spelt_));
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (!*found) {
     awaited_ = control_table{*sql_, spelt_}.lookup();
     return table_.hides_tables ? locate_hidden(database) : expected<void>{};
@@ -43,7 +44,7 @@ expected<void> control_scope::locate_beside(connection& database,
                                             const table_name& other) {
   const auto exists = home().exists(database);
   if (!exists)
-    return tl::make_unexpected(exists.error());
+    return std::unexpected(exists.error());
   has_home_ = *exists;
   if (!has_home_)
     awaited_ = home().lookup();
@@ -52,7 +53,7 @@ expected<void> control_scope::locate_beside(connection& database,
   if (rows)
     legacy_ = other;
   else if (!is_control_refusal(rows.error()))
-    return tl::make_unexpected(rows.error());
+    return std::unexpected(rows.error());
   else if (!has_home_)
     blind_spot_ = rows.error();
   return {};
@@ -64,7 +65,7 @@ expected<void> control_scope::locate_hidden(connection& database) {
   if (rows || rows.error().code() == errc::schema)
     return {};
   if (!is_control_refusal(rows.error()))
-    return tl::make_unexpected(rows.error());
+    return std::unexpected(rows.error());
   blind_spot_ = rows.error();
   return {};
 }
@@ -171,7 +172,7 @@ expected<bool> control_scope::remove(connection& database,
   for (const auto& table : tables()) {
     const auto stored = table.read(database, line.kind);
     if (!stored)
-      return tl::make_unexpected(stored.error());
+      return std::unexpected(stored.error());
     for (const auto& row : *stored) {
       // Selecting as from the first table includes the mirrored rows.
       const auto own = select({&row, 1}, 0);

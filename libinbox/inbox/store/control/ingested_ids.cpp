@@ -44,7 +44,7 @@ ingested_ids::find(connection& link, std::span<const std::string> keys) const {
     .rows("SELECT message FROM {inbox_ingested} "
           "WHERE queue = ? AND message IN (?)",
           {queue_, std::span{list}})
-    .map([](const std::vector<row>& rows) {
+    .transform([](const std::vector<row>& rows) {
       std::set<std::string> found;
       for (const auto& one : rows)
         found.insert(store::text_at(one, 0));
@@ -70,13 +70,13 @@ expected<bool> ingested_ids::prune(connection& link, time_point before) const {
     "ORDER BY seen_at LIMIT 1000",
     {queue_, unix_seconds(before)});
   if (!old || old->rows->size() == 0)
-    return old.map([](const auto&) { return false; });
+    return old.transform([](const auto&) { return false; });
   const auto keys = first_values(*old->rows);
   return tables
     .execute("DELETE FROM {inbox_ingested} "
              "WHERE queue = ? AND message IN (?) AND seen_at < ?",
              {queue_, std::span{keys}, unix_seconds(before)})
-    .map([&keys] { return keys.size() == 1000; });
+    .transform([&keys] { return keys.size() == 1000; });
 }
 
 } // namespace inbox

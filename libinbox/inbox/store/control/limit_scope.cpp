@@ -9,7 +9,7 @@ expected<limit_scope> find_limit_scope(connection& link,
                                        const table_name& queue_table) {
   const auto found = resolve_table(link, source->speaks(), queue_table);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto table = found->value_or(resolved_table::assumed(queue_table));
   limit_scope scope{.database = source, .table_names = {table.lock_name}};
   // A bare name that the search path resolved means other tables as well.

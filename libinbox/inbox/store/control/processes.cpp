@@ -152,7 +152,7 @@ expected<std::set<std::string>> read_code_wait_marks(const executor& tables) {
   const auto rows = tables.rows(
     "SELECT id, seen_at, status FROM {inbox_processes}");
   if (!rows)
-    return tl::make_unexpected(rows.error());
+    return std::unexpected(rows.error());
   const auto served = as_served(*tables.of.queue);
   std::set<std::string> found;
   for (const auto& stored : *rows) {
@@ -173,7 +173,7 @@ expected<void> write_process_row(const executor& tables, const std::string& id,
       "UPDATE {inbox_processes} SET seen_at = ?, status = ? WHERE id = ?",
       {to_microseconds(now), status, id});
     if (is_known != false)
-      return is_known.map([](bool) {});
+      return is_known.transform([](bool) {});
     return tables
       .execute(
         "INSERT INTO {inbox_processes} (id, seen_at, status) VALUES (?, ?, ?)",
@@ -194,7 +194,7 @@ expected<void> forget_actor(const executor& tables, const std::string& key) {
   const auto rows = tables.rows(
     "SELECT id, seen_at, status FROM {inbox_processes}");
   if (!rows)
-    return tl::make_unexpected(rows.error());
+    return std::unexpected(rows.error());
   const auto served = as_served(*tables.of.queue);
   expected<void> done;
   for (const auto& stored : *rows) {
@@ -226,14 +226,14 @@ expected<void> delete_heartbeat(const executor& tables, const std::string& id) {
 
 expected<process_list> read_processes(const executor& tables) {
   if (const auto exists = tables.exists("inbox_processes"); exists != true)
-    return exists.map([](bool) { return process_list{}; });
+    return exists.transform([](bool) { return process_list{}; });
   return tables.database.clock()
     .and_then([&](time_point now) {
       return tables.rows(
         "SELECT id, seen_at, status FROM {inbox_processes} WHERE seen_at >= ?",
         {to_microseconds(now - heartbeat_lifetime)});
     })
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<process_status> all;
       std::vector<std::string> marks;
       for (const auto& stored : found)

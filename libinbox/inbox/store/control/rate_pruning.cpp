@@ -41,12 +41,12 @@ expected<bool> rate_pruning::delete_idle(const executor& tables, time_point now,
   if (sweeps)
     pace.on_sweep(3);
   if (!idle)
-    return tl::make_unexpected(idle.error());
+    return std::unexpected(idle.error());
   const auto ids = first_values(*idle->rows);
   const auto deleted = delete_matching(
     tables, {.table = "{inbox_rates}", .condition = "id = ?", .values = ids});
   if (!deleted)
-    return tl::make_unexpected(deleted.error());
+    return std::unexpected(deleted.error());
   const bool is_full = ids.size() == 1000;
   position_ = is_full ? *idle->rows->at(ids.size() - 1, 1).as_integer()
                       : cutoff;

@@ -152,7 +152,7 @@ std::vector<std::string> rates_ddl(const dialect& sql, const table_name& jobs) {
 
 expected<table_name> resolve_for_rates(const executor& tables) {
   return resolve_table(tables.database, tables.sql, *tables.of.name)
-    .map([&tables](const std::optional<resolved_table>& found) {
+    .transform([&tables](const std::optional<resolved_table>& found) {
       return found ? found->name : *tables.of.name;
     });
 }
@@ -185,7 +185,7 @@ expected<std::vector<rate_row>> exchange_rates(const executor& tables,
   const auto found = swap_rates(tables, rate_values(sorted, new_stamp, idle),
                                 swap_rates_on_conflict(idle));
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   std::map<std::int64_t, const row*> stored;
   for (const auto& one : *found)
     stored.emplace(one.at(0).as_integer().value_or(0), &one);

@@ -86,7 +86,7 @@ expected<std::vector<troubled_job>> read_reports(const executor& queue,
     .rows("SELECT status FROM {inbox_processes} WHERE id LIKE 'jobs-%' AND "
           "id <> ? AND seen_at >= ?",
           {except_id, oldest})
-    .map([&queue](const std::vector<row>& reports) {
+    .transform([&queue](const std::vector<row>& reports) {
       std::vector<troubled_job> all;
       for (const auto& report : reports)
         std::ranges::move(

@@ -64,7 +64,7 @@ with_unread(const executor& tables, std::vector<viewed_actor> actors) {
      .values = runs,
      .group = "run_id"});
   if (!counts)
-    return tl::make_unexpected(counts.error());
+    return std::unexpected(counts.error());
   std::vector<value> firsts;
   for (const auto& box : *counts) {
     by_run.at(text_at(box, 0))->unread = static_cast<std::uint64_t>(
@@ -79,7 +79,7 @@ with_unread(const executor& tables, std::vector<viewed_actor> actors) {
            {.table = "{inbox_messages}",
             .condition = "run_id = ? AND topic = 'call' AND ordinal = ?",
             .values = firsts})
-    .map([&](const std::vector<row>& messages) {
+    .transform([&](const std::vector<row>& messages) {
       for (const auto& message : messages)
         if (const auto sent = stamped_time(text_at(message, 1)))
           by_run.at(text_at(message, 0))->unread_since = sent;
@@ -108,7 +108,7 @@ expected<std::vector<viewed_actor>> view_actors(const executor& tables,
       + std::to_string(actor_summary::preview_length) + ")",
     {.table = "{jobs}", .condition = "id = ?", .values = ids});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   std::map<std::string, row> by_id;
   for (const auto& job : *found)
     by_id.emplace(id_text(job.at(0)), job);
@@ -134,7 +134,7 @@ expected<std::vector<viewed_actor>> view_active_actors(const executor& tables,
        sql::literal(priority), now + (max_delay / 2), now + 1s,
        sql::literal(std::to_string(most))});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     for (const auto& job : *found)
       actors.push_back(to_viewed_actor(*tables.of.queue, job, now));
   }

@@ -37,11 +37,13 @@ expected<bool> has_only_other_mail(const executor& tables,
                                    const std::string& run_id) {
   if (!can_read_mail(tables))
     return false;
-  return count_unread(tables, run_id).map([](const std::vector<row>& topics) {
-    return !topics.empty() && std::ranges::none_of(topics, [](const row& one) {
-      return text_at(one, 0) == actor_topic;
+  return count_unread(tables, run_id)
+    .transform([](const std::vector<row>& topics) {
+      return !topics.empty()
+             && std::ranges::none_of(topics, [](const row& one) {
+                  return text_at(one, 0) == actor_topic;
+                });
     });
-  });
 }
 
 /// Only the record of a wait is certain. Without it, the key and the mail have
@@ -56,7 +58,8 @@ expected<bool> is_actor(const executor& tables, const row& job,
   if (!is_actor_key(*tables.of.queue, text_at(job, 2))
       || !(holds(run.at(2)) || holds(job.at(3))))
     return false;
-  return has_only_other_mail(tables, text_at(run, 0)).map(std::logical_not{});
+  return has_only_other_mail(tables, text_at(run, 0))
+    .transform(std::logical_not{});
 }
 
 expected<void> add_actors(const executor& tables, std::span<const value> ids,
@@ -66,7 +69,7 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
     "FROM {jobs} WHERE id IN (?) AND run_id IS NOT NULL AND {filter:in_queue}",
     {initial_state, ids});
   if (!jobs)
-    return tl::make_unexpected(jobs.error());
+    return std::unexpected(jobs.error());
   std::map<std::string, row> by_run;
   std::vector<value> run_ids;
   for (const auto& job : *jobs)
@@ -82,7 +85,7 @@ expected<void> add_actors(const executor& tables, std::span<const value> ids,
         const auto& job = by_run.at(text_at(run, 0));
         const auto verdict = is_actor(tables, job, run);
         if (!verdict)
-          return tl::make_unexpected(verdict.error());
+          return std::unexpected(verdict.error());
         if (*verdict)
           actors.emplace(id_text(job.at(0)), text_at(job, 2));
       }
@@ -103,7 +106,7 @@ expected<void> reopen_requests(const executor& tables, const row& actor,
     {run_id, run_id, "next\tkey"});
   auto keys = unread.and_then([&](const auto&) { return promises_of(run_id); });
   if (!keys)
-    return tl::make_unexpected(keys.error());
+    return std::unexpected(keys.error());
   for (const auto& request : *unread) {
     const auto recorded = nlohmann::json::parse(text_at(request, 1), nullptr,
                                                 false);
@@ -142,7 +145,7 @@ expected<actor_keys> find_actors(const executor& tables,
   const auto add = [&](std::span<const value> some, std::size_t) {
     return add_actors(tables, some, actors);
   };
-  return in_chunks(ids, add).map([&actors] { return std::move(actors); });
+  return in_chunks(ids, add).transform([&actors] { return std::move(actors); });
 }
 
 /// Every actor has had its priority raised.
@@ -185,7 +188,7 @@ expected<std::uint64_t> count_cancelled_actors(const executor& tables,
       "status = 'discarded' AND run_id IS NOT NULL AND unique_key LIKE '%/%'",
       {before})
     .and_then(std::bind_front(find_actors, tables))
-    .map([](const auto& actors) { return std::uint64_t{actors.size()}; });
+    .transform([](const auto& actors) { return std::uint64_t{actors.size()}; });
 }
 
 expected<bool> restore_actor(const executor& tables, const value& id,
@@ -195,17 +198,17 @@ expected<bool> restore_actor(const executor& tables, const value& id,
     "'discarded'?",
     {id, dry_run ? sql::fragment{} : for_update(tables.sql, false)});
   if (!found || found->empty())
-    return found.map([](const auto&) { return false; });
+    return found.transform([](const auto&) { return false; });
   auto done = check_key_is_unused(tables, id, text_at(found->front(), 1));
   if (!done || dry_run)
-    return done.map([] { return true; });
+    return done.transform([] { return true; });
   return tables
     .execute("UPDATE {jobs} SET status = 'pending', finished_at = NULL, "
              "attempts = 0, last_error = NULL, run_at = ? WHERE id = ?",
              {host_now(), id})
     .and_then(
       [&] { return reopen_requests(tables, found->front(), promises_of); })
-    .map([] { return true; });
+    .transform([] { return true; });
 }
 
 expected<std::vector<row>> read_code_waits(const executor& tables,
@@ -285,7 +288,7 @@ expected<bool> pass_on_unread_mail(const executor& tables, const value& id,
     "FROM {inbox_messages} WHERE run_id = ? AND topic = ? AND ordinal > ?)",
     {id, run_id, actor_topic, last_read});
   if (!found || found->empty())
-    return found.map([](const auto&) { return false; });
+    return found.transform([](const auto&) { return false; });
   return tables
     .execute("UPDATE {jobs} SET unique_key = NULL, run_id = NULL WHERE id = ?",
              {id})
@@ -298,7 +301,7 @@ expected<bool> pass_on_unread_mail(const executor& tables, const value& id,
          value::copy_of(found->front().at(1)), initial_state, run_id, now,
          now});
     })
-    .map([] { return true; });
+    .transform([] { return true; });
 }
 
 expected<void> promote_new_actors(const executor& tables, time_point now) {
@@ -329,7 +332,7 @@ expected<std::optional<time_point>> read_next_timer(const executor& tables,
     .rows("SELECT run_at FROM {jobs} WHERE {in_queue} AND {unfinished} AND "
           "attempts = 0 AND run_at > ? ORDER BY run_at LIMIT 1",
           {now})
-    .map([](const std::vector<row>& found) -> std::optional<time_point> {
+    .transform([](const std::vector<row>& found) -> std::optional<time_point> {
       if (found.empty())
         return std::nullopt;
       return time_in(found.front().at(0));

@@ -232,7 +232,7 @@ lease_idle_actors(const executor& tables, std::span<const value> keys,
   idle_lease lease{tables, now};
   const auto write = [&] { return lease.write(keys).and_then(also); };
   return transact_without_waiting(tables.database, write, brief_lock_wait)
-    .map([&lease] { return lease.take(); });
+    .transform([&lease] { return lease.take(); });
 }
 
 } // namespace inbox::store

@@ -23,7 +23,7 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
             {id});
         });
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->empty())
     return refuse(errc::no_such_job,
                   "there is no job with the id " + id.view().to_display()
@@ -31,7 +31,7 @@ expected<mail_owner> lock_mail_owner(const executor& tables, const value& id) {
                       "pause the queue and redrive it first");
   const auto actors = find_actors(tables, {&id, 1});
   if (!actors)
-    return tl::make_unexpected(actors.error());
+    return std::unexpected(actors.error());
   const auto& job = found->front();
   const auto lease_end = time_in(job.at(2));
   return mail_owner{.id = id,
@@ -51,13 +51,14 @@ expected<std::optional<subscription>> find_new_queue(const executor& tables,
   return tables
     .rows("SELECT queue FROM {jobs} WHERE id = ? AND queue <> ?",
           {id, tables.of.queue->group()})
-    .map([&tables](const std::vector<row>& job) -> std::optional<subscription> {
-      if (job.empty())
-        return std::nullopt;
-      auto queue = standard_queue(text_at(job.front(), 0), {},
-                                  tables.of.name->qualified());
-      return queue ? std::optional{std::move(*queue)} : std::nullopt;
-    });
+    .transform(
+      [&tables](const std::vector<row>& job) -> std::optional<subscription> {
+        if (job.empty())
+          return std::nullopt;
+        auto queue = standard_queue(text_at(job.front(), 0), {},
+                                    tables.of.name->qualified());
+        return queue ? std::optional{std::move(*queue)} : std::nullopt;
+      });
 }
 
 expected<bool> exclude_workers(const executor& tables, const mail_owner& job,

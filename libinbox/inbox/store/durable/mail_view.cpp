@@ -88,7 +88,7 @@ expected<job_of_key> read_job_of_key(const executor& tables,
       "1",
       {key, sql::literal(is_standard ? " AND finished_at IS NOT NULL" : "")});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->empty())
     return refuse(errc::no_such_job, "there is no job with the unique key \""
                                        + to_printable(key, 100) + "\"");
@@ -118,7 +118,7 @@ expected<std::vector<mail_item>> read_unread(const executor& tables,
           "WHERE run_id = ? AND topic <> '' AND ordinal > ? "
           "ORDER BY ordinal LIMIT ?",
           {run_id, which.after, sql::literal(std::to_string(which.limit))})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<mail_item> all(found.size());
       std::ranges::transform(found, all.begin(), to_unread_item);
       return all;
@@ -134,7 +134,7 @@ expected<std::optional<mail_item>> find_unread(const executor& tables,
           "WHERE run_id = ? AND topic = 'call' AND ? = ?",
           {run_id, sql::literal(number == 0 ? "message_key" : "ordinal"),
            number == 0 ? value{request_key} : value{number}})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       return found.empty() ? std::nullopt
                            : std::optional{to_unread_item(found.front())};
     });
@@ -155,7 +155,7 @@ expected<std::uint64_t> count_unread_of(const executor& tables,
                          {.table = "{inbox_messages}",
                           .condition = "run_id = ? AND topic <> ''",
                           .values = run_ids})
-    .map([](const std::vector<row>& counts) {
+    .transform([](const std::vector<row>& counts) {
       std::uint64_t sum = 0;
       for (const auto& count : counts)
         sum += static_cast<std::uint64_t>(count.at(0).as_integer().value_or(0));
@@ -198,7 +198,8 @@ expected<std::uint64_t> end_delays(const executor& tables,
     .run("UPDATE {jobs} SET {retry_after} = ? WHERE {id} IN (?) AND "
          "{filter:unfinished} AND {retry_after} > ?",
          {due, ids, now})
-    .map([](const execution& done) -> std::uint64_t { return done.affected; });
+    .transform(
+      [](const execution& done) -> std::uint64_t { return done.affected; });
 }
 
 } // namespace inbox::store

@@ -62,7 +62,7 @@ stored_reply to_stored_reply(const row& found) {
            .message_tag = tag_in_nonce(found.at(5).as_integer().value_or(0))},
     .json = text_at(found, 2)};
   if (found.at(2).is_null() && !found.at(4).is_null())
-    reply.json = tl::make_unexpected(
+    reply.json = std::unexpected(
       to_stored_failure(text_at(found, 4), text_at(found, 3)));
   return reply;
 }
@@ -77,7 +77,7 @@ expected<void> keep_replies_of_unread_mail(const executor& tables,
     {std::string{node_key_prefix} + "%",
      node_key(now - node_key_lifetime, "")});
   if (!unread)
-    return tl::make_unexpected(unread.error());
+    return std::unexpected(unread.error());
   return in_chunks(*unread, [&](auto keys, std::size_t) {
     return tables.execute(
       "UPDATE {inbox_replies} SET expires_at = ? WHERE "
@@ -90,7 +90,7 @@ expected<void> keep_replies_of_unread_mail(const executor& tables,
 expected<bool> may_prune_replies(const executor& tables) {
   const auto exists = tables.exists("inbox_replies");
   if (!exists)
-    return tl::make_unexpected(exists.error());
+    return std::unexpected(exists.error());
   if (!*exists || !tables.traits().has_privilege_functions)
     return *exists;
   return tables.any(
@@ -148,7 +148,7 @@ expected<void> insert_replies(const executor& tables,
   std::int64_t nonce = std::stoll(new_run_id().substr(0, 15), nullptr, 16);
   std::vector<value> values;
   for (const auto& [to, given] : replies) {
-    const auto json = given.map_error(as_answer);
+    const auto json = given.transform_error(as_answer);
     const auto window = is_generated_key(to.request_key)
                           ? short_reply_window
                           : window_of_key(to.request_key);
@@ -167,7 +167,7 @@ expected<void> insert_replies(const executor& tables,
            "ttttttii", values,
            on_conflict(tables.sql, "nonce = nonce",
                        "(request_key, actor_key, job_table) DO NOTHING"))
-    .map_error(with_replies_advice);
+    .transform_error(with_replies_advice);
 }
 
 expected<std::vector<stored_reply>>
@@ -185,13 +185,13 @@ read_replies(const executor& tables, std::span<const request_address> requests,
            {.table = "{inbox_replies}",
             .condition = "request_key = ? AND actor_key = ? AND job_table = ?",
             .values = keys})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<stored_reply> replies;
       std::ranges::transform(found, std::back_inserter(replies),
                              to_stored_reply);
       return replies;
     })
-    .map_error(with_replies_advice);
+    .transform_error(with_replies_advice);
 }
 
 failure as_answer(failure why) {
@@ -221,8 +221,8 @@ expected<std::string> reply_for(const request_address& request,
                                 const stored_reply& reply) {
   if (request.message_tag == 0 || reply.to.message_tag == 0
       || request.message_tag == reply.to.message_tag)
-    return reply.json.map_error(as_answer);
-  return tl::make_unexpected(key_clash());
+    return reply.json.transform_error(as_answer);
+  return std::unexpected(key_clash());
 }
 
 expected<void> delete_failed_reply(const executor& tables,
@@ -233,7 +233,7 @@ expected<void> delete_failed_reply(const executor& tables,
              "= ? AND job_table = ? AND error_code LIKE ?",
              {request.request_key, request.actor_key, tables.of.name->name(),
               code ? to_string(*code) : "%"})
-    .map_error(with_replies_advice);
+    .transform_error(with_replies_advice);
 }
 
 stored_reply undelivered_reply(request_address request, const failure& why) {
@@ -263,7 +263,7 @@ expected<bool> prune_replies(const executor& tables, time_point& from,
                              time_point now) {
   const auto is_allowed = may_prune_replies(tables);
   if (!is_allowed)
-    return tl::make_unexpected(is_allowed.error());
+    return std::unexpected(is_allowed.error());
   if (!*is_allowed)
     return false;
   const auto batch = tables.rows(
@@ -278,11 +278,11 @@ expected<bool> prune_replies(const executor& tables, time_point& from,
     return false;
   if (batch->front().at(2).as_integer() > 0)
     if (auto kept = keep_replies_of_unread_mail(tables, now); !kept)
-      return tl::make_unexpected(kept.error());
+      return std::unexpected(kept.error());
   return tables
     .execute("DELETE FROM {inbox_replies} WHERE expires_at BETWEEN ? AND ?",
              {step_time(from), *last})
-    .map([&] {
+    .transform([&] {
       from = time_point{duration{*last}};
       return batch->front().at(1).as_integer() == 2000;
     });

@@ -25,7 +25,7 @@ expected<void> remove_active_keys(const executor& tables,
     return {};
   signal_receivers jobs{tables, {}, false};
   const std::vector<value> wanted(keys.begin(), keys.end());
-  return jobs.find_keys(wanted).map([&] {
+  return jobs.find_keys(wanted).transform([&] {
     std::erase_if(keys, [&jobs](const std::string& key) {
       return jobs.find({.job = {}, .name = {}, .key = key}) != nullptr;
     });
@@ -53,7 +53,7 @@ expected<std::optional<failure>> find_actor_end(const executor& tables,
      key,
      sql::literal(has_partial_indexes ? " AND finished_at IS NOT NULL" : "")});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   const auto state = text_at(found->front(), 0);
   if (state == "unfinished")
     return std::nullopt;
@@ -73,7 +73,7 @@ expected<std::optional<failure>> find_actor_end(const executor& tables,
 expected<void> add_stored_replies(const executor& tables,
                                   std::span<const request_address> requests,
                                   request_statuses& statuses) {
-  return read_replies(tables, requests).map([&statuses](auto replies) {
+  return read_replies(tables, requests).transform([&statuses](auto replies) {
     for (auto& reply : replies)
       statuses[reply.to] = {.reply = reply};
   });
@@ -105,7 +105,7 @@ expected<std::vector<request_address>> add_answers(const executor& tables,
   }
   const auto replies = read_replies(tables, wanted);
   if (!replies)
-    return tl::make_unexpected(replies.error());
+    return std::unexpected(replies.error());
   std::vector<request_address> failed;
   for (const auto& reply : *replies) {
     const auto erased = by_erased.find(reply.to);
@@ -119,7 +119,7 @@ expected<std::vector<request_address>> add_answers(const executor& tables,
                           ? is_sent_again(tables, request)
                           : false;
     if (!is_new)
-      return tl::make_unexpected(is_new.error());
+      return std::unexpected(is_new.error());
     if (auto& status = statuses[request]; !*is_new && !status.reply) {
       status.reply = {.json = reply.json};
       failed.push_back(request);
@@ -137,23 +137,23 @@ expected<void> fail_orphaned_requests(const executor& tables,
     if (!status.has_ended())
       keys.insert(request.actor_key);
   if (const auto removed = remove_active_keys(tables, keys); !removed)
-    return tl::make_unexpected(removed.error());
+    return std::unexpected(removed.error());
   for (const auto& key : keys) {
     // Such a request starts its actor when it is delivered.
     const auto is_queued = is_standard_table(*tables.of.jobs)
                              ? has_mail_of_no_sender(tables, key)
                              : false;
     if (!is_queued)
-      return tl::make_unexpected(is_queued.error());
+      return std::unexpected(is_queued.error());
     if (*is_queued)
       continue;
     const auto end = find_actor_end(tables, key);
     if (!end)
-      return tl::make_unexpected(end.error());
+      return std::unexpected(end.error());
     for (auto at = statuses.lower_bound({.actor_key = key});
          *end && at != statuses.end() && at->first.actor_key == key; ++at)
       if (!at->second.has_ended()) {
-        at->second.reply = {.json = tl::make_unexpected(**end)};
+        at->second.reply = {.json = std::unexpected(**end)};
         at->second.is_doubtful = (*end)->is_outcome_unknown()
                                  || may_have_expired(at->first.request_key);
         failed.push_back(at->first);
@@ -189,14 +189,14 @@ read_statuses(const executor& tables,
         return add_stored_replies(tables, failed, statuses);
       });
     })
-    .map([&statuses] { return std::move(statuses); });
+    .transform([&statuses] { return std::move(statuses); });
 }
 
 expected<std::string> final_reply(const expected<request_status>& last_poll,
                                   const request_address& request,
                                   duration timeout) {
   if (last_poll && last_poll->reply && last_poll->is_doubtful)
-    return tl::make_unexpected(
+    return std::unexpected(
       unconfirmed_turn(last_poll->reply->json.error().message()));
   if (last_poll && last_poll->reply)
     return reply_for(request, *last_poll->reply);

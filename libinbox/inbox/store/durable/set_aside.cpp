@@ -104,12 +104,12 @@ read_aside_with_reason(const executor& tables, const value& job_id,
   });
   std::vector<stored_aside> all;
   for (auto next = first.begin(); done && next != first.end(); ++next)
-    done
-      = find_aside(tables, next->second, next->first).map([&all](auto found) {
-          if (found)
-            all.push_back(std::move(*found));
-        });
-  return done.map([&all] { return std::move(all); });
+    done = find_aside(tables, next->second, next->first)
+             .transform([&all](auto found) {
+               if (found)
+                 all.push_back(std::move(*found));
+             });
+  return done.transform([&all] { return std::move(all); });
 }
 
 } // namespace
@@ -123,7 +123,7 @@ expected<void> set_aside(const executor& tables, const value& job_id,
     "SELECT max(ordinal) FROM {inbox_messages} WHERE run_id = ? AND topic = ?",
     {queue, job});
   if (!last)
-    return tl::make_unexpected(last.error());
+    return std::unexpected(last.error());
   const auto number = std::max<std::int64_t>(
     now.time_since_epoch().count(),
     last->front().at(0).as_integer().value_or(0) + 1);
@@ -162,7 +162,7 @@ expected<std::vector<stored_aside>> read_aside(const executor& tables,
           "WHERE run_id = ?? AND ordinal > ? ORDER BY ordinal, topic LIMIT ?",
           {aside_run_id(tables), of_job, which.after,
            sql::literal(std::to_string(which.limit))})
-    .map([&tables](const std::vector<row>& found) {
+    .transform([&tables](const std::vector<row>& found) {
       std::vector<stored_aside> all;
       all.reserve(found.size());
       for (const auto& stored : found)
@@ -177,7 +177,7 @@ find_aside(const executor& tables, const value& job_id, std::int64_t number) {
     .rows("SELECT topic, ordinal, body, start_payload FROM {inbox_messages} "
           "WHERE run_id = ? AND topic = ? AND ordinal = ?",
           {aside_run_id(tables), id_text(job_id), number})
-    .map([&tables](const std::vector<row>& found) {
+    .transform([&tables](const std::vector<row>& found) {
       return found.empty() ? std::nullopt
                            : std::optional{
                              to_stored_aside(*tables.of.queue, found.front())};
@@ -196,7 +196,7 @@ scan_aside(const executor& tables,
       {aside_run_id(tables), last.message.job, last.message.job,
        last.message.number, sql::literal(std::to_string(page_size))});
     if (!page)
-      return tl::make_unexpected(page.error());
+      return std::unexpected(page.error());
     for (const auto& stored : *page) {
       last = to_stored_aside(*tables.of.queue, stored);
       if (!visit(last))

@@ -67,7 +67,7 @@ expected<void> scan(const executor& tables, table_scan what,
   for (auto count = part_size; count == part_size;) {
     const auto part = tables.rows(find_part, {what.after});
     if (!part || part->front().at(0).is_null())
-      return part.map([](const auto&) {});
+      return part.transform([](const auto&) {});
     count = part->front().at(1).as_integer().value_or(0);
     auto last = what.after.view().as_integer()
                   ? value::copy_of(part->front().at(0))
@@ -75,7 +75,7 @@ expected<void> scan(const executor& tables, table_scan what,
     const auto found = tables.rows(read_part,
                                    {what.after, last, what.condition});
     if (!found)
-      return tl::make_unexpected(found.error());
+      return std::unexpected(found.error());
     std::ranges::for_each(*found, on_row);
     what.after = std::move(last);
   }
@@ -117,7 +117,7 @@ expected<void> erasure::search(std::span<const erased_job> jobs) {
                           : false;
   has_mail_ = has_mail == true;
   if (!has_mail_)
-    return has_mail.map([](bool) {});
+    return has_mail.transform([](bool) {});
   return find_set_aside()
     .and_then([this] { return find_replies(); })
     .and_then([this] { return find_routed(); });
@@ -125,7 +125,7 @@ expected<void> erasure::search(std::span<const erased_job> jobs) {
 
 expected<erase_result> erasure::count(std::span<const erased_job> jobs) const {
   return (has_mail_ ? count_unread_of(tables_, run_ids_of(jobs)) : 0)
-    .map([&](std::uint64_t unread) {
+    .transform([&](std::uint64_t unread) {
       return erase_result{.jobs = jobs.size(),
                           .unread = unread,
                           .set_aside = set_aside_.size(),
@@ -171,7 +171,7 @@ expected<void> erasure::erase_row(const erased_job& job) const {
                    "{unfinished})",
     {job.id});
   if (is_gone != false)
-    return is_gone.map([](bool) {});
+    return is_gone.transform([](bool) {});
   return is_unfinished(tables_, job.id)
     .and_then([&job](bool goes_on) -> expected<void> {
       if (!goes_on)
@@ -233,7 +233,7 @@ expected<void> erasure::erase_routed(const erased_mail_enders& enders) const {
       "id?",
       {by_primary_key(tables_.sql), some, for_update(tables_.sql, false)});
     if (!undelivered)
-      return expected<void>{tl::unexpect, undelivered.error()};
+      return expected<void>{std::unexpect, undelivered.error()};
     expected<void> done;
     for (const auto& job : *undelivered)
       if (const auto request = parse_signal_request(text_at(job, 0));
@@ -260,7 +260,7 @@ expected<void> erasure::find_replies() {
   const auto has_replies = unique_key_ ? tables_.exists("inbox_replies")
                                        : false;
   if (has_replies != true)
-    return has_replies.map([](bool) {});
+    return has_replies.transform([](bool) {});
   const auto key = unique_key_.value_or("");
   const auto table = tables_.of.name->name();
   const auto is_of_key = [&](sql::writer& out) {

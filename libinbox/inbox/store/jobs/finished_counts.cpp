@@ -81,7 +81,7 @@ finished_counts::count(connection& link, const value& from,
   return execute(link,
                  count_span_[from.is_null() ? 0 : 1][until.is_null() ? 0 : 1],
                  queue_, bounds)
-    .map(totals_in);
+    .transform(totals_in);
 }
 
 expected<void> finished_counts::add_spans(connection& link) {
@@ -90,11 +90,11 @@ expected<void> finished_counts::add_spans(connection& link) {
                               find_span_end_[counted_until_.is_null() ? 0 : 1],
                               queue_, {&counted_until_, 1});
     if (!last || last->rows->size() == 0)
-      return last.map([](const execution&) {});
+      return last.transform([](const execution&) {});
     const auto until = value::copy_of(last->rows->at(0, 0));
     const auto jobs = count(link, counted_until_, until);
     if (!jobs)
-      return tl::make_unexpected(jobs.error());
+      return std::unexpected(jobs.error());
     spans_.push_back({.from = counted_until_, .until = until, .jobs = *jobs});
     counted_until_ = until;
   }
@@ -114,7 +114,7 @@ expected<void> finished_counts::recount(connection& link, std::size_t& next,
       continue;
     const auto jobs = count(link, one.from, one.until);
     if (!jobs)
-      return tl::make_unexpected(jobs.error());
+      return std::unexpected(jobs.error());
     ++read;
     unchanged += std::exchange(one.jobs, *jobs) == *jobs ? 1 : 0;
   }
@@ -142,8 +142,8 @@ expected<finished_counts::totals> finished_counts::refresh(connection& link) {
       for (const auto& one : spans_)
         add_to(sum, one.jobs);
       return execute(link, count_undated_, queue_)
-        .map(totals_in)
-        .map([&sum](const totals& undated) {
+        .transform(totals_in)
+        .transform([&sum](const totals& undated) {
           add_to(sum, undated);
           return sum;
         });

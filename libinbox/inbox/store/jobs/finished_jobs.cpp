@@ -34,7 +34,7 @@ prune_pages(connection& link, const dialect& sql, const subscription& queue,
   const mending what{.of = queue, .which = mending::rows::finished};
   return mender{link, sql, statements, what, options}
     .pages(first, from)
-    .map([&is_full](change_result deleted) {
+    .transform([&is_full](change_result deleted) {
       return pruned_batch{.deleted = std::move(deleted), .is_full = is_full};
     });
 }
@@ -45,7 +45,7 @@ expected<finished_jobs> finished_jobs::make(const dialect& sql,
                                             subscription queue) {
   auto statements = sql.mend({.of = queue, .which = mending::rows::finished});
   if (!statements)
-    return tl::make_unexpected(
+    return std::unexpected(
       std::move(statements.error()).in_subscription(queue.name));
   return finished_jobs{sql, std::move(queue), std::move(*statements)};
 }
@@ -65,7 +65,7 @@ expected<bool> finished_jobs::move_position(connection& link, time_point cutoff,
      sql::has_finished_status(queue_.description), cutoff, from_position});
   if (sweeps)
     pace.on_sweep(1);
-  return oldest.map([&](const std::vector<row>& found) {
+  return oldest.transform([&](const std::vector<row>& found) {
     position_ = found.empty() ? cutoff : value::copy_of(found.front().at(0));
     return !found.empty();
   });
@@ -78,7 +78,7 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
   if (has_position_) {
     const auto has_old = move_position(link, cutoff, pace);
     if (!has_old)
-      return tl::make_unexpected(has_old.error());
+      return std::unexpected(has_old.error());
     if (!*has_old)
       return pruned_batch{};
   }
@@ -95,7 +95,7 @@ expected<pruned_batch> finished_jobs::prune_batch(connection& link,
   // same page again. Only in id order can the query continue after them.
   return prune_pages(link, *sql_, queue_, statements_, cutoff,
                      max_jobs_read / statements_.page, statements_.first)
-    .map([&first](pruned_batch rest) {
+    .transform([&first](pruned_batch rest) {
       rest.deleted.rows += first->deleted.rows;
       return rest;
     });

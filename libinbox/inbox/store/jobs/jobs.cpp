@@ -45,7 +45,7 @@ expected<std::optional<std::string>> read_held_back_key(const executor& tables,
   if (!tables.of.queue->settings.ordered_by_key)
     return std::nullopt;
   return read_job(tables, id)
-    .map([](const std::vector<row>& found) -> std::optional<std::string> {
+    .transform([](const std::vector<row>& found) -> std::optional<std::string> {
       if (found.empty() || found.front().at(2).is_null())
         return std::nullopt;
       return id_text(found.front().at(2));
@@ -108,11 +108,11 @@ expected<std::vector<std::string>> start_runs(const executor& tables,
       "WHERE {run_id} IS NULL AND {id} IN (?)",
       {cases(some, proposed.subspan(at)), some});
     if (!done || done->affected == some.size())
-      return done.map([](const execution&) {});
+      return done.transform([](const execution&) {});
     // A signal that came first has given its job a run id.
     return tables
       .rows("SELECT {id}, {run_id} FROM {jobs} WHERE {id} IN (?)", {some})
-      .map([&](const std::vector<row>& found) {
+      .transform([&](const std::vector<row>& found) {
         std::map<std::string, std::string> stored;
         for (const auto& job : found)
           stored.emplace(id_text(job.at(0)), text_at(job, 1));
@@ -120,7 +120,9 @@ expected<std::vector<std::string>> start_runs(const executor& tables,
           actual[at++] = stored[id_text(id)];
       });
   };
-  return in_chunks(ids, start).map([&actual] { return std::move(actual); });
+  return in_chunks(ids, start).transform([&actual] {
+    return std::move(actual);
+  });
 }
 
 /// An expired lease counts for a day, because a lock may block its extension.
@@ -139,7 +141,7 @@ expected<std::optional<time_point>> read_last_death(const executor& tables) {
   return tables
     .rows("SELECT max({processed_at}) FROM {jobs} WHERE {in_queue} AND {dead} "
           "AND {processed_at} IS NOT NULL")
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       return time_in(found.front().at(0));
     });
 }
@@ -208,7 +210,7 @@ expected<std::vector<value>> lock_plain_jobs(const executor& tables,
       "(status = 'pending' AND run_id IS NULL AND parent IS NULL?) IS TRUE?",
       {by_primary_key(tables.sql), ids, has_no_sender,
        for_update(tables.sql, true)})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<value> plain;
       for (const auto& job : found)
         if (text_at(job, 1).find(reply_header) == std::string::npos)
@@ -261,7 +263,7 @@ expected<bool> delay_first_due(const executor& tables, time_point now,
     {now, now,
      sql::expression(tables.of.jobs->find(column_role::priority), "$, ")});
   if (!found || found->empty())
-    return found.map([](const auto&) { return false; });
+    return found.transform([](const auto&) { return false; });
   return tables.any("UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ? AND "
                     "{filter:unfinished} "
                     "AND ({retry_after} IS NULL OR {retry_after} <= ?)",
@@ -278,7 +280,7 @@ expected<std::size_t> delete_older(const executor& tables, time_point before) {
           "DELETE FROM {jobs} WHERE {id} IN (?) AND {created_at} < ?",
           {some, before});
       };
-      return in_chunks(ids, remove).map([&ids] { return ids.size(); });
+      return in_chunks(ids, remove).transform([&ids] { return ids.size(); });
     });
 }
 
@@ -303,7 +305,7 @@ expected<std::vector<row>> sample_jobs(const executor& tables,
           + columns
           + ", {in_queue} AND {unfinished} FROM {jobs} ORDER BY 1 DESC" + limit
           + ") SELECT * FROM inbox_newest WHERE waits")
-    .map([&next](const std::vector<row>& newest) {
+    .transform([&next](const std::vector<row>& newest) {
       next->insert(next->end(), newest.begin(), newest.end());
       return std::move(*next);
     });

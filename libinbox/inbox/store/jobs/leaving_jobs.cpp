@@ -20,7 +20,7 @@ expected<void> leaving_jobs::read(std::span<const value> ids) {
                                  {from, some})
           : batch_.tables().rows(
             "SELECT {parent}, {run_id} FROM {jobs} WHERE {id} IN (?)", {some});
-    return found.map([this](const std::vector<row>& all) {
+    return found.transform([this](const std::vector<row>& all) {
       for (const auto& job : all)
         note(job);
     });

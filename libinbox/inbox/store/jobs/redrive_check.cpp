@@ -71,10 +71,10 @@ keep_redrivable(const executor& tables, const mending& change,
              dead_letter_column(change, column_role::headers),
              dead_letter_column(change, column_role::run_id), change.from(),
              some})
-      .map(leave_out);
+      .transform(leave_out);
   };
   const auto all = ids; // `leave_out` changes `ids` between the chunks.
-  return in_chunks(all, read).map([&first] { return first; });
+  return in_chunks(all, read).transform([&first] { return first; });
 }
 
 } // namespace inbox::store

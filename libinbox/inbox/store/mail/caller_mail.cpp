@@ -27,14 +27,14 @@ public:
                           && !tables_.transaction.sees_present.empty();
     if (may_lock || !message_.start)
       if (auto found = find_facts(may_lock); !found)
-        return tl::make_unexpected(std::move(found).error());
+        return std::unexpected(std::move(found).error());
     if (!message_.start && job_.id.is_null() && !facts_.has_earlier_mail)
       return std::nullopt;
     if (choose_way(facts_) == mail_way::queue)
       return queue();
     if (job_.id.is_null() && traits_of(tables_.sql()).has_privilege_functions)
       if (auto started = start(); !started)
-        return tl::make_unexpected(std::move(started).error());
+        return std::unexpected(std::move(started).error());
     if (job_.id.is_null())
       return std::nullopt;
     return add_message(tables_, job_, message_, now_);
@@ -83,7 +83,7 @@ private:
          may_lock ? for_update(sql, !message_.message_key) : sql::fragment{},
          reads_replies, present, check.any(tables_, now_),
          select_of_actor("id AS actor, run_id AS run")})
-      .map([this](const std::vector<value>& cells) {
+      .transform([this](const std::vector<value>& cells) {
         const auto text = [&cells](std::size_t at) {
           return cells.at(at).is_null() ? "" : id_text(cells.at(at));
         };
@@ -104,7 +104,7 @@ private:
                                     message_);
           known != signal_result::stored)
         return known;
-    return queue_mail(tables_, message_, key_, now_).map([] {
+    return queue_mail(tables_, message_, key_, now_).transform([] {
       return signal_result::stored;
     });
   }
@@ -132,7 +132,7 @@ private:
         {tables_.queue.group(), key_, initial_state, job_.run_id, now_, now_,
          key_, skip_long_history(tables_.queue, argument{key_}.write),
          is_unanswered})
-      .map([this](const auto& id) { job_.id = id.value_or(value{}); });
+      .transform([this](const auto& id) { job_.id = id.value_or(value{}); });
   }
 
   const signal_statements& tables_;
@@ -167,11 +167,11 @@ expected<signal_result> send_as_caller(const signal_statements& tables,
                                        const signal_keeper& keep) {
   const auto key = find_actor_key(tables, signal);
   if (!key)
-    return tl::make_unexpected(key.error());
+    return std::unexpected(key.error());
   const auto sent = *key ? caller_mail{tables, signal, **key, now}.send()
                          : std::nullopt;
   if (!sent)
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   return *sent ? **sent : write_to_job(tables, signal, now, keep);
 }
 

@@ -26,7 +26,7 @@ expected<void> start_keyed_job(const signal_statements& tables,
                        });
   if (added || added.error().code() == errc::constraint)
     return {};
-  return tl::make_unexpected(added.error());
+  return std::unexpected(added.error());
 }
 
 /// Whether the message repeats a request that was handled. A sender needs
@@ -42,7 +42,7 @@ expected<bool> has_reply(const signal_statements& tables,
       "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
       {tables.sql().quote_table(own_table(jobs, "inbox_replies"))});
     if (!readable || !*readable)
-      return readable.map([](const auto&) { return false; });
+      return readable.transform([](const auto&) { return false; });
   }
   const auto reply = tables.snapshot().first(
     "SELECT 1 FROM {inbox_replies} WHERE request_key = ? AND actor_key = ? "
@@ -52,7 +52,7 @@ expected<bool> has_reply(const signal_statements& tables,
   if (!reply && !ends_at_errors && !reply.error().is_retryable()
       && !reply.error().is_session_lost())
     return false;
-  return reply.map([](const auto& found) { return found.has_value(); });
+  return reply.transform([](const auto& found) { return found.has_value(); });
 }
 
 using found_job = expected<std::optional<value>>;
@@ -90,7 +90,7 @@ found_job find_dead_in_history(const signal_statements& tables,
        sql::by_unique_key(tables.queue.description, argument{key}.write)});
   return read_last_jobs(tables, "CASE WHEN " + is_dead + " THEN id ELSE 0 END",
                         key)
-    .map([](const std::vector<value>& ids) -> std::optional<value> {
+    .transform([](const std::vector<value>& ids) -> std::optional<value> {
       for (const auto& id : ids)
         if (id_text(id) != "0")
           return id;
@@ -122,11 +122,11 @@ expected<keyed_job> find_or_start(const signal_statements& tables,
   const bool starts = found && !*found && signal.start;
   if (const auto answered = starts ? has_reply(tables, signal) : false;
       answered != false)
-    return answered.map(
+    return answered.transform(
       [](bool) { return keyed_job{.id = {}, .was_answered = true}; });
   if (starts)
     found = start_keyed_job(tables, signal, now).and_then(find);
-  return found.map([starts](const std::optional<value>& id) {
+  return found.transform([starts](const std::optional<value>& id) {
     return keyed_job{.id = id.value_or(value{}), .is_new = starts};
   });
 }
@@ -155,7 +155,7 @@ expected<keyed_job> search_by_key(const signal_statements& tables,
                                                  column_role::processed_at),
                                                " AND $ IS NOT NULL")});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (*found)
     return keyed_job{.id = **found};
   return refuse(
@@ -189,7 +189,7 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
   // the insert.
   const auto dead = seen->is_new ? find_dead_actor(tables, key) : std::nullopt;
   if (!dead)
-    return tl::make_unexpected(dead.error());
+    return std::unexpected(dead.error());
   if (*dead)
     return refuse(errc::conflict,
                   "the workflow with this unique key has died since the "
@@ -199,7 +199,7 @@ expected<keyed_job> search_snapshot_first(const signal_statements& tables,
     "WHERE {id} = ? AND {unique_key} = ? AND {in_queue} AND {unfinished}",
     {seen->id, key});
   if (!current)
-    return tl::make_unexpected(current.error());
+    return std::unexpected(current.error());
   return *current ? seen : search_by_key(tables, signal, now);
 }
 

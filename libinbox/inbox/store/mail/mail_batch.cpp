@@ -51,7 +51,7 @@ expected<signal_result> repeat_result(const subscription& queue,
                                       std::string_view earlier) {
   if (!earlier.empty() && is_for_actor(queue, message)
       && actor_message{earlier}.name() != actor_message{message.json}.name())
-    return tl::make_unexpected(key_clash());
+    return std::unexpected(key_clash());
   return signal_result::duplicate;
 }
 
@@ -124,7 +124,7 @@ private:
 
   /// A caller's connection may return a number as text.
   expected<void> note(const expected<std::vector<value>>& found) {
-    return found.map([this](const std::vector<value>& cells) {
+    return found.transform([this](const std::vector<value>& cells) {
       const auto text = [&cells](std::size_t at) {
         return std::string{cells.at(at).view().as_octets().value_or("")};
       };
@@ -260,7 +260,7 @@ private:
         "SELECT 1 FROM {inbox_messages} WHERE run_id = ? AND topic = ? AND "
         "ordinal = ?",
         {rows_.at(0), rows_.at(1), rows_.at(2)})
-      .map([&sent](const auto& own_row) {
+      .transform([&sent](const auto& own_row) {
         if (!own_row)
           sent.result = signal_result::duplicate;
       });
@@ -294,7 +294,7 @@ private:
 /// An actor has no trace of its own; each message has one in its stamp.
 expected<void> add_messages(const signal_statements& tables,
                             const mail_by_receiver& mail, time_point now) {
-  auto done = mail_writer{tables, mail, now}.write().map_error(
+  auto done = mail_writer{tables, mail, now}.write().transform_error(
     with_mailbox_advice);
   for (const auto& [job, messages] : mail)
     for (const auto* sent : messages)
@@ -323,7 +323,7 @@ expected<signal_result> look_for_key(const signal_statements& tables,
     .cells(std::string{select_keys} + "run_id = ? AND message_key = ? AND ?",
            {run_id, text_or_null(message.message_key),
             can_look_for_keys(tables.transaction)})
-    .map_error(with_mailbox_advice)
+    .transform_error(with_mailbox_advice)
     .and_then([&](const std::vector<value>& found) -> expected<signal_result> {
       if (found.empty())
         return signal_result::stored;

@@ -100,7 +100,7 @@ mail_mover::merge(signals own, signal_receivers& receivers) {
              && found->second->own.front() == next)
       done = emit(*found->second, order);
   }
-  return done.map([&order] { return std::move(order); });
+  return done.transform([&order] { return std::move(order); });
 }
 
 /// The usual request finds no mail, and needs no line.
@@ -193,7 +193,7 @@ expected<mail_mover::rows_by_range> mail_mover::read(const run_query& query,
                                                      std::size_t column) const {
   static const auto prefix_size = mail_key_prefix("").size();
   const auto size = column == mail_unique_key ? prefix_size : std::string::npos;
-  return select_runs(tables_, query).map([&](std::vector<row> found) {
+  return select_runs(tables_, query).transform([&](std::vector<row> found) {
     rows_by_range ranges;
     for (auto& job : found)
       ranges[text_at(job, column).substr(0, size)].push_back(std::move(job));
@@ -210,7 +210,7 @@ expected<void> mail_mover::read_partitions() {
     run_length(partitions.size()), partitions);
   auto found = read(query, mail_partition_key);
   if (!found)
-    return tl::make_unexpected(std::move(found).error());
+    return std::unexpected(std::move(found).error());
   expected<void> done;
   for (auto& [name, mail] : lines_)
     for (const auto& key : mail.partitions) {
@@ -303,12 +303,12 @@ expected<void> mail_mover::lock(signals own) {
             "({filter:unfinished} OR result IS NOT NULL)?",
             {allow_skip_locked(tables_.sql), by_primary_key(tables_.sql), some,
              for_update(tables_.sql, true)})
-      .map([&was_routed](const std::vector<row>& found) {
+      .transform([&was_routed](const std::vector<row>& found) {
         for (const auto& job : found)
           was_routed[job.at(0).as_integer().value_or(0)] = !job.at(1).is_null();
       });
   };
-  return in_chunks(ids, lock_some).map([&] {
+  return in_chunks(ids, lock_some).transform([&] {
     for (auto* next : own)
       next->was_routed = next->request
                          && was_routed.contains(next->request->place.id)

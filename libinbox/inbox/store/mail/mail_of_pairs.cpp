@@ -59,7 +59,7 @@ expected<bool> deliver_bundles(const executor& tables,
         return receivers.lock_free(keys);
       });
       !locked)
-    return tl::make_unexpected(std::move(locked).error());
+    return std::unexpected(std::move(locked).error());
   mail_by_receiver mail;
   bool wakes = false;
   for (auto* bundle : bundles) {
@@ -82,7 +82,7 @@ expected<bool> deliver_bundles(const executor& tables,
   const auto transaction = signals_on(tables.database, tables.sql);
   return add_messages({.transaction = transaction, .queue = *tables.of.queue},
                       mail, now)
-    .map([wakes] { return wakes; });
+    .transform([wakes] { return wakes; });
 }
 
 } // namespace
@@ -114,7 +114,7 @@ deliver_at_once(const executor& tables, std::vector<const new_row*>& mail,
     const auto wakes = deliver_bundles({tables.database, tables.sql, *queue},
                                        some, now);
     if (!wakes)
-      return tl::make_unexpected(wakes.error());
+      return std::unexpected(wakes.error());
     if (*wakes)
       woken.insert(name);
   }

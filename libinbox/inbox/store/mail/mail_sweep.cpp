@@ -20,7 +20,7 @@ expected<bool> mail_sweep::deliver(const executor& tables, time_point now) {
        .values = {signals_queue, std::max(last_partition_, prefix + "/"),
                   prefix + "0"}});
     if (!head)
-      return tl::make_unexpected(head.error());
+      return std::unexpected(head.error());
     last_partition_ = head->empty() ? "" : text_at(head->front(), 0);
     if (head->empty())
       return count > 0;

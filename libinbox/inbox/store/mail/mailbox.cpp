@@ -49,13 +49,13 @@ read_messages(const executor& tables, std::string_view run_id,
               "WHERE run_id = ? AND topic = ? AND ordinal > ? ORDER BY ordinal "
               "LIMIT ?",
           {run_id, topic, after, sql::literal(std::to_string(most))})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<stored_message> messages;
       std::ranges::transform(found, std::back_inserter(messages),
                              to_stored_message);
       return messages;
     })
-    .map_error(with_mailbox_advice);
+    .transform_error(with_mailbox_advice);
 }
 
 expected<void> read_body(const executor& tables, std::string_view run_id,
@@ -63,7 +63,7 @@ expected<void> read_body(const executor& tables, std::string_view run_id,
   auto found = read_messages(tables, run_id, topic, message.ordinal - 1, 1,
                              INT32_MAX);
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->empty() || found->front().ordinal != message.ordinal)
     return refuse(errc::interrupted, "its next message was removed");
   message.json = std::move(found->front().json);
@@ -78,7 +78,7 @@ expected<messages_by_run> read_message_ranges(const executor& tables,
                            + sql::if_at_most(tables.sql, "body", max_bytes)
                            + ", message_key, run_id",
                          message_ranges(ranges))
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       messages_by_run by_run;
       for (const auto& message : found)
         by_run[text_at(message, 3)].push_back(to_stored_message(message));
@@ -114,7 +114,8 @@ expected<bool> are_in_mailbox(const executor& tables, std::string_view run_id,
   for (const auto& one : read)
     ranges.insert(ranges.end(), {run_id, one.topic, one.ordinal, one.ordinal});
   return select_matching(tables, "ordinal", message_ranges(ranges))
-    .map([read](const auto& found) { return found.size() == read.size(); });
+    .transform(
+      [read](const auto& found) { return found.size() == read.size(); });
 }
 
 /// A key stays for a while, in a row without a topic.
@@ -167,7 +168,7 @@ expected<run_counts> read_run_counts(const executor& tables,
            {.table = "{inbox_steps}",
             .condition = "run_id = ? AND kind IN ('mailbox', 'restart')",
             .values = run_ids})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       run_counts by_run;
       for (const auto& record : found) {
         auto& count = by_run[text_at(record, 0)];

@@ -70,13 +70,14 @@ expected<std::optional<std::string>> take_start(const executor& tables,
     "ordinal LIMIT 1",
     {run_id});
   if (!unread || unread->empty())
-    return unread.map([](const auto&) { return std::optional<std::string>{}; });
+    return unread.transform(
+      [](const auto&) { return std::optional<std::string>{}; });
   const auto& first = unread->front();
   return tables
     .execute("UPDATE {inbox_messages} SET start_payload = NULL "
              "WHERE run_id = ? AND topic = ? AND ordinal = ?",
              {run_id, text_at(first, 0), value::copy_of(first.at(1))})
-    .map([&first] { return std::optional{text_at(first, 2)}; });
+    .transform([&first] { return std::optional{text_at(first, 2)}; });
 }
 
 /// A cancelled job is known by its exact error, so the cancel reports instead.
@@ -85,12 +86,13 @@ expected<void> note_unread(const executor& tables, const std::string& run_id,
   constexpr std::size_t longest_reason = 950; // errors have 1,000 bytes
   if (end.what == event::ack || end.error == cancelled_reason)
     return {};
-  return count_left_mail(tables, run_id).map([&end](std::uint64_t unread) {
-    if (unread > 0)
-      end.error = to_printable(end.error.empty() ? "dropped" : end.error,
-                               longest_reason)
-                  + "; unread messages: " + std::to_string(unread);
-  });
+  return count_left_mail(tables, run_id)
+    .transform([&end](std::uint64_t unread) {
+      if (unread > 0)
+        end.error = to_printable(end.error.empty() ? "dropped" : end.error,
+                                 longest_reason)
+                    + "; unread messages: " + std::to_string(unread);
+    });
 }
 
 expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
@@ -101,7 +103,7 @@ expected<void> end_mailbox(write_batch& batch, const row& job, settlement& end,
     return note_unread(tables, run_id, end);
   const auto start = hands_over ? take_start(tables, run_id) : std::nullopt;
   if (!start)
-    return tl::make_unexpected(start.error());
+    return std::unexpected(start.error());
   return end_requests(batch, end, run_id, id_text(job.at(2)),
                       start->has_value())
     .and_then([&] {
@@ -123,7 +125,7 @@ expected<std::vector<row>> jobs_with_mailbox(const executor& tables,
   for (const auto& job : *jobs)
     run_ids.emplace_back(text_at(job, 1));
   return runs_with_mailbox(tables, run_ids)
-    .map([&jobs](const std::vector<value>& found) {
+    .transform([&jobs](const std::vector<value>& found) {
       std::erase_if(*jobs, [&found](const row& job) {
         return std::ranges::count(found, value{text_at(job, 1)}) == 0;
       });
@@ -176,7 +178,7 @@ expected<std::uint64_t> count_left_mail(const executor& tables,
   const value run{run_id};
   const auto boxes = runs_with_mailbox(tables, {&run, 1});
   if (!boxes || boxes->empty())
-    return boxes.map([](const auto&) { return std::uint64_t{0}; });
+    return boxes.transform([](const auto&) { return std::uint64_t{0}; });
   return tables.count(
     "SELECT count(*) FROM {inbox_messages} WHERE run_id = ? AND topic <> ''",
     {run});

@@ -33,14 +33,14 @@ expected<bool> replace_start(const executor& tables, const value& id,
                              std::string_view unreadable) {
   const auto job = read_job(tables, id);
   if (!job || job->empty())
-    return job.map([](const auto&) { return false; });
+    return job.transform([](const auto&) { return false; });
   const auto run_id = text_at(job->front(), 0);
   if (const auto has_run = tables.any(find_own_record, {run_id});
       has_run != false)
-    return has_run.map([](bool) { return false; });
+    return has_run.transform([](bool) { return false; });
   const auto next = find_other_start(tables, run_id, unreadable);
   if (!next || next->empty())
-    return next.map([](const auto&) { return false; });
+    return next.transform([](const auto&) { return false; });
   const auto* column = tables.of.jobs->find(column_role::payload);
   const auto payload = text_at(next->front(), 0);
   const aside_message old{

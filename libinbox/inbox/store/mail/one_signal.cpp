@@ -21,10 +21,10 @@ expected<bool> revive_for_start(const signal_statements& tables,
   if (!error || !*error
       || !((*error)->starts_with("the payload ")
            || (*error)->starts_with("cannot decode the payload")))
-    return error.map([](const auto&) { return false; });
+    return error.transform([](const auto&) { return false; });
   if (const auto record = tables.first(find_own_record, {run_id});
       !record || *record)
-    return record.map([](const auto&) { return false; });
+    return record.transform([](const auto&) { return false; });
   const auto& jobs = tables.queue.description;
   return tables
     .run(
@@ -32,7 +32,7 @@ expected<bool> revive_for_start(const signal_statements& tables,
       {sql::set_status(jobs, jobs.status_values().ready),
        sql::first_attempt(jobs), now,
        sql::expression(jobs.find(column_role::processed_at), ", $ = NULL"), id})
-    .map([] { return true; });
+    .transform([] { return true; });
 }
 
 class signal_writer {
@@ -134,9 +134,10 @@ private:
                               now_);
     if (result != signal_result::stored || !signal_.start)
       return result;
-    return revive_for_start(tables_, job_, run_id, now_).map([](bool is_due) {
-      return is_due ? signal_result::delivered : signal_result::stored;
-    });
+    return revive_for_start(tables_, job_, run_id, now_)
+      .transform([](bool is_due) {
+        return is_due ? signal_result::delivered : signal_result::stored;
+      });
   }
 
   expected<void> fill(const std::string& run_id) const {
@@ -156,7 +157,7 @@ private:
   expected<signal_result> wake() const {
     return tables_
       .run("UPDATE {jobs} SET {retry_after} = ? WHERE {id} = ?", {now_, job_})
-      .map([] { return signal_result::delivered; });
+      .transform([] { return signal_result::delivered; });
   }
 
   const signal_statements& tables_;
@@ -181,7 +182,7 @@ expected<signal_result> write_by_key(const signal_statements& tables,
         && searches < 2)
       continue;
     if (!job)
-      return tl::make_unexpected(job.error());
+      return std::unexpected(job.error());
     if (job->was_answered)
       return signal_result::duplicate;
     if (job->id == ended)
@@ -215,7 +216,7 @@ expected<signal_result> preview_signal(const signal_statements& tables,
     .first("SELECT state FROM {inbox_steps} "
            "WHERE run_id = ? AND kind = 'signal' AND name = ?",
            {run_id, signal.name})
-    .map([](const auto& state) {
+    .transform([](const auto& state) {
       if (!state || state == to_string(step_state::rejected))
         return signal_result::stored;
       if (state == to_string(step_state::waiting))

@@ -81,7 +81,7 @@ expected<void> insert_mail(const executor& tables,
   for (std::int64_t index = 0; const auto* job : jobs) {
     auto headers = to_json(job->headers);
     if (!headers)
-      return tl::make_unexpected(std::move(headers).error());
+      return std::unexpected(std::move(headers).error());
     const auto partition = job->partition_key.value_or("");
     const auto due = job->run_at.value_or(now);
     values.insert(
@@ -190,7 +190,7 @@ expected<bool> has_mail_of_no_sender(const executor& tables,
   return select_runs(tables,
                      mail_by_partition(tables.sql, *tables.of.jobs, "id", 1,
                                        {mail_partition(no_sender, unique_key)}))
-    .map([](const std::vector<row>& found) { return !found.empty(); });
+    .transform([](const std::vector<row>& found) { return !found.empty(); });
 }
 
 /// MySQL assigns from left to right, so the status comes last.

@@ -30,14 +30,14 @@ public:
 
   expected<void> send(std::span<batched_signal* const> signals) {
     if (!is_standard_table(queue_.description))
-      return send_in_order(signals).map_error(naming(queue_));
+      return send_in_order(signals).transform_error(naming(queue_));
     mail_mover earlier{tables_, now_};
     return earlier.look(signals)
       .and_then([&] { return lock_or_start(signals); })
       .and_then([&] { return earlier.merge(signals, receivers_); })
       .and_then([this](const auto& order) { return send_in_order(order); })
       .and_then([&earlier] { return earlier.finish(); })
-      .map_error(naming(queue_));
+      .transform_error(naming(queue_));
   }
 
 private:
@@ -90,8 +90,10 @@ private:
     };
     return in_savepoint(
              tables_.database,
-             [&] { return read_replies(tables_, requests, 0).map(remove); })
-      .map([](const auto&) {});
+             [&] {
+               return read_replies(tables_, requests, 0).transform(remove);
+             })
+      .transform([](const auto&) {});
   }
 
   expected<void> add(batched_signal& next) {
@@ -108,7 +110,7 @@ private:
       return {};
     if (auto valid = check_key_age(next.signal->message_key.value_or(""));
         !valid && !next.request && !next.is_moved) {
-      next.result = tl::make_unexpected(valid.error());
+      next.result = std::unexpected(valid.error());
       return {};
     }
     if (auto reopened = reopen_redriven(next); !reopened)
@@ -130,7 +132,7 @@ private:
     return write_optional(
              tables_.database,
              [&] { return delete_undelivered_reply(tables_, request); })
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   }
 
   expected<void> flush() {
@@ -141,16 +143,17 @@ private:
     const auto write_it = [&] {
       const trace_scope trace{[&next] { return next.trace; }};
       next.result = write_to_job(statements_, *next.signal, now_)
-                      .map_error(naming(queue_));
+                      .transform_error(naming(queue_));
       next.wakes |= next.result == signal_result::delivered;
-      return next.result.map([](signal_result) {});
+      return next.result.transform([](signal_result) {});
     };
     if (waits_ && !next.is_moved)
       return write_it();
-    return in_savepoint(tables_.database, write_it).map([&](const auto& error) {
-      if (error && error->is_retryable())
-        skipped_.insert(address_of(*next.signal));
-    });
+    return in_savepoint(tables_.database, write_it)
+      .transform([&](const auto& error) {
+        if (error && error->is_retryable())
+          skipped_.insert(address_of(*next.signal));
+      });
   }
 
   executor tables_;
@@ -168,8 +171,8 @@ private:
 bool reset_and_check(batched_signal& next) {
   next.wakes = next.was_routed = false;
   next.result = check_signal(next.queue->description, *next.signal)
-                  .map([] { return signal_result::stored; })
-                  .map_error(naming(*next.queue));
+                  .transform([] { return signal_result::stored; })
+                  .transform_error(naming(*next.queue));
   return next.result.has_value();
 }
 
@@ -242,7 +245,7 @@ move_queued_mail(const executor& tables, std::span<const job_signal> receivers,
     ++move;
   }
   if (!done)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   if (!needed.empty())
     move_for(tables, needed, now);
   std::vector<std::optional<time_point>> held;

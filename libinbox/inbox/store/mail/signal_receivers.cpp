@@ -52,13 +52,14 @@ expected<std::vector<row>> read_key_history(const executor& tables,
 
 expected<std::set<std::string>> find_dead_keys(const executor& tables,
                                                std::span<const value> keys) {
-  return read_key_history(tables, keys).map([&](const std::vector<row>& jobs) {
-    std::set<std::string> dead;
-    for (const auto& job : jobs)
-      if (text_at(job, 1) == tables.of.queue->group())
-        dead.insert(text_at(job, 0));
-    return dead;
-  });
+  return read_key_history(tables, keys)
+    .transform([&](const std::vector<row>& jobs) {
+      std::set<std::string> dead;
+      for (const auto& job : jobs)
+        if (text_at(job, 1) == tables.of.queue->group())
+          dead.insert(text_at(job, 0));
+      return dead;
+    });
 }
 
 } // namespace
@@ -132,7 +133,7 @@ expected<void> signal_receivers::lock_free_keys(std::vector<value>& keys) {
      has_queue_unindexed(tables_),
      sql::by_unique_key(*tables_.of.jobs, sql::literal("wanted")),
      for_update(tables_.sql, true)});
-  return hold(held).map([&] {
+  return hold(held).transform([&] {
     std::erase_if(keys, [this](const value& key) {
       return ids_by_key_.contains(id_text(key));
     });
@@ -156,7 +157,7 @@ expected<void> signal_receivers::find_keys(std::span<const value> keys) {
 }
 
 expected<void> signal_receivers::note(const expected<std::vector<row>>& found) {
-  return found.map([this](const std::vector<row>& jobs) {
+  return found.transform([this](const std::vector<row>& jobs) {
     for (const auto& job : jobs) {
       const auto id = job.at(0).as_integer().value_or(0);
       if (by_id_.try_emplace(id, signal_receiver{.id = id}).second)
@@ -178,7 +179,7 @@ expected<void> signal_receivers::lock_rows(std::span<const value> ids) {
 
 expected<void> signal_receivers::hold(const expected<std::vector<row>>& held) {
   if (!held)
-    return tl::make_unexpected(held.error());
+    return std::unexpected(held.error());
   std::vector<value> without_run;
   std::vector<value> runs;
   for (const auto& found : *held) {

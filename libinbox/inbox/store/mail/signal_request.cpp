@@ -18,7 +18,7 @@ using request_json = nlohmann::json;
 constexpr std::array<std::string_view, 5> text_fields{"queue", "key", "signal",
                                                       "topic", "message_key"};
 
-tl::unexpected<failure> bad_request(const std::string& why) {
+std::unexpected<failure> bad_request(const std::string& why) {
   return refuse(errc::undecodable,
                 why
                   + R"(; write {"queue": "orders", "key": "order-17", )"
@@ -63,7 +63,7 @@ expected<signal_request> parse_signal_request(std::string_view text) {
   // Many JSON libraries write a field that is not set as null.
   for (auto field = request.begin(); field != request.end();)
     field = field->is_null() ? request.erase(field) : std::next(field);
-  return check_request_fields(request).map([&request] {
+  return check_request_fields(request).transform([&request] {
     const bool is_message = request.contains("topic");
     return signal_request{
       .queue = request_text(request, "queue").value_or(""),
@@ -112,7 +112,7 @@ expected<std::string> write_signal_request(std::string_view queue,
     text += '"' + name + "\":" + request_json(*field).dump() + ',';
   }
   text += "\"value\":" + signal.json + '}';
-  return parse_signal_request(text).map(
+  return parse_signal_request(text).transform(
     [&text](const auto&) { return std::move(text); });
 }
 

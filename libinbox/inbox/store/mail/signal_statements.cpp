@@ -37,7 +37,7 @@ expected<void> check_signal(const table& jobs, const job_signal& signal) {
 
 expected<void> signal_statements::run(std::string_view text,
                                       store::arguments values) const {
-  return snapshot().cells(text, values).map([](const auto&) {});
+  return snapshot().cells(text, values).transform([](const auto&) {});
 }
 
 expected<void> signal_statements::run_pipelined(std::string_view text,
@@ -59,7 +59,7 @@ signal_statements::cells(std::string_view text, store::arguments values) const {
 expected<std::optional<value>>
 signal_statements::first_value(std::string_view text,
                                store::arguments values) const {
-  return cells(text, values).map([](const std::vector<value>& found) {
+  return cells(text, values).transform([](const std::vector<value>& found) {
     return found.empty() ? std::nullopt : std::optional{found.front()};
   });
 }
@@ -67,11 +67,12 @@ signal_statements::first_value(std::string_view text,
 expected<std::optional<std::string>>
 signal_statements::first(std::string_view text, store::arguments values) const {
   return first_value(text, values)
-    .map([](const std::optional<value>& found) -> std::optional<std::string> {
-      if (!found)
-        return std::nullopt;
-      return std::string{found->view().as_octets().value_or("")};
-    });
+    .transform(
+      [](const std::optional<value>& found) -> std::optional<std::string> {
+        if (!found)
+          return std::nullopt;
+        return std::string{found->view().as_octets().value_or("")};
+      });
 }
 
 signal_transaction signals_on(connection& database, const dialect& sql) {
@@ -79,9 +80,9 @@ signal_transaction signals_on(connection& database, const dialect& sql) {
     .sql = sql,
     .run =
       [&database](const std::string& text, std::span<const value> values) {
-        return database.execute(text, values).map([](const execution& done) {
-          return cells_of(*done.rows);
-        });
+        return database.execute(text, values)
+          .transform(
+            [](const execution& done) { return cells_of(*done.rows); });
       },
     .database = &database};
 }

@@ -25,7 +25,7 @@ expected<void> notify_queue(const signal_statements& tables,
     .and_then([&](const announcement& what) {
       return tables.transaction.run(what.text, what.values);
     })
-    .map([](const auto&) {});
+    .transform([](const auto&) {});
 }
 
 } // namespace
@@ -56,9 +56,9 @@ expected<signal_result> write_signal(const signal_transaction& transaction,
       expected_jobs().notify({.to = queue.description.name(),
                               .groups = groups_of_signal(queue, signal)});
       return (signal.notify ? notify_queue(tables, signal) : expected<void>{})
-        .map([result] { return result; });
+        .transform([result] { return result; });
     })
-    .map_error(naming(queue));
+    .transform_error(naming(queue));
 }
 
 expected<signal_result> commit_signal(connection& database, const dialect& sql,
@@ -82,7 +82,7 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
     done = store::repeat_after_conflict(commit);
   if (done && sent.wakes && wake)
     wake();
-  return done.map_error(store::with_mailbox_advice).and_then([&sent] {
+  return done.transform_error(store::with_mailbox_advice).and_then([&sent] {
     return sent.result;
   });
 }

@@ -28,7 +28,7 @@ expected<signal_result> preview_message(const signal_statements& tables,
     .first("SELECT result FROM {inbox_steps} "
            "WHERE run_id = ? AND kind = 'mailbox' AND name = 'mailbox'",
            {run_id})
-    .map([&message](const auto& awaited) {
+    .transform([&message](const auto& awaited) {
       return awaited == message.name ? signal_result::delivered
                                      : signal_result::stored;
     });
@@ -61,7 +61,7 @@ step_sends::drop_rolled_back(const signal_transaction& transaction) {
   return signal_statements{.transaction = transaction,
                            .queue = *tables_.of.queue}
     .first("SELECT result FROM {inbox_steps} WHERE run_id = ?", {counter_})
-    .map([this](const auto& count) {
+    .transform([this](const auto& count) {
       kept_.erase(kept_.begin() + std::stol(count.value_or("0")), kept_.end());
     });
 }
@@ -145,7 +145,7 @@ expected<void> step_sends::write(const value& own_job, time_point now,
     const auto result = write_to_job(
       {.transaction = transaction, .queue = next.queue}, next.signal, now);
     if (!result && result.error().code() != errc::no_such_job)
-      return tl::make_unexpected(result.error());
+      return std::unexpected(result.error());
     if (!is_accepted(result))
       return refuse(errc::conflict, "the receiver of \"" + next.signal.name
                                       + "\" has changed while the step ran");

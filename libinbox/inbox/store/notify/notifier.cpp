@@ -20,8 +20,8 @@ expected<void> send_within(duration lock_wait, connection& database,
                            const notifier::groups& added) {
   const lock_wait_limit limit{database, lock_wait};
   return announcement_of(sql, jobs, added).and_then([&](const auto& what) {
-    return database.execute_probe(what.text, what.values).map([](const auto&) {
-    });
+    return database.execute_probe(what.text, what.values)
+      .transform([](const auto&) {});
   });
 }
 

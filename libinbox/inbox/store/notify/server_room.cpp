@@ -30,7 +30,7 @@ expected<void> server_room::check_connections(instant now) const {
   const std::scoped_lock lock{mutex_};
   if (!refusal_ || now >= refused_at_ + shortage_lifetime)
     return {};
-  return tl::make_unexpected(*refusal_);
+  return std::unexpected(*refusal_);
 }
 
 bool server_room::take_notification(const std::string& table, instant now) {

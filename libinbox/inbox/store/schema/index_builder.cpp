@@ -22,7 +22,7 @@ public:
         return waits_.repeat_while_busy([this] { return advance(); });
       });
       if (!done)
-        return tl::make_unexpected(explained(done.error()));
+        return std::unexpected(explained(done.error()));
     }
     return !last_step_.empty();
   }
@@ -40,7 +40,7 @@ private:
   with_next_step(const std::function<expected<void>(const index_step&)>& work) {
     const auto plan = changes_.plan(request_);
     if (!plan)
-      return tl::make_unexpected(plan.error());
+      return std::unexpected(plan.error());
     if (!plan->obstacle.empty())
       waits_.log(log_level::warning, "the index " + request_.index.name
                                        + " is skipped: " + plan->obstacle);
@@ -72,7 +72,7 @@ private:
       .and_then([&](const server_facts&) {
         return store::execute_all(*fresh, changes_.set_up_for_changes());
       })
-      .map([&] { builder_ = std::move(fresh); });
+      .transform([&] { builder_ = std::move(fresh); });
   }
 
   /// A build on Postgres may wait for the transaction that holds the lock, so

@@ -60,7 +60,7 @@ expected<void> index_step_run::finish() {
   if (done)
     return {};
   if (!was_interrupted && done.error().code() != errc::busy)
-    return tl::make_unexpected(done.error());
+    return std::unexpected(done.error());
   const auto blockers = read_text(step_.find_blockers);
   std::this_thread::sleep_for(pause_for_writers);
   return refuse(errc::busy, "an open transaction uses the table"

@@ -22,15 +22,16 @@ stored_version parse_version_label(std::string_view label) {
 
 expected<stored_version> read_version(connection& link,
                                       const standard_schema& schema) {
-  return link.execute(schema.find_version, {}).map([](const execution& found) {
-    if (found.rows->size() == 0)
-      return stored_version{0};
-    return parse_version_label(found.rows->at(0, 0).as_octets().value_or(""));
-  });
+  return link.execute(schema.find_version, {})
+    .transform([](const execution& found) {
+      if (found.rows->size() == 0)
+        return stored_version{0};
+      return parse_version_label(found.rows->at(0, 0).as_octets().value_or(""));
+    });
 }
 
-tl::unexpected<failure> version_mismatch(std::uint32_t stored,
-                                         std::size_t known) {
+std::unexpected<failure> version_mismatch(std::uint32_t stored,
+                                          std::size_t known) {
   const auto versions = "the standard table has version "
                         + std::to_string(stored)
                         + ", but this program uses version "
@@ -47,7 +48,7 @@ expected<std::uint32_t> read_start_version(connection& link,
                                            const standard_schema& schema) {
   const auto stored = read_version(link, schema);
   if (!stored)
-    return tl::make_unexpected(stored.error());
+    return std::unexpected(stored.error());
   if (!*stored)
     return refuse(
       errc::schema,
@@ -66,7 +67,7 @@ expected<void> run_migrations(connection& link, const standard_schema& schema,
   for (const auto& step : std::span{schema.migrations}.subspan(from))
     if (const auto done = store::execute_all(link, step); !done)
       // Without the statement, whose text would bury the message.
-      return tl::make_unexpected(
+      return std::unexpected(
         failure{done.error().code(), done.error().message()}
           .at("migrate")
           .with_native(done.error().native()));
@@ -79,7 +80,7 @@ expected<void> acquire_migration_lock(connection& link,
     return {};
   const auto held = link.execute(lock.acquire, {});
   if (!held)
-    return tl::make_unexpected(held.error());
+    return std::unexpected(held.error());
   if (held->rows->size() == 1 && held->rows->at(0, 0).as_integer() == 1)
     return {};
   return refuse(errc::busy, "another process is creating or migrating tables");
@@ -101,8 +102,8 @@ expected<void> check_workflow_tables(connection& link, const dialect& sql,
                                      const table& jobs) {
   const auto exist = has_workflow_tables({link, sql, jobs});
   if (!exist || *exist)
-    return exist.map([](bool) {});
-  return tl::make_unexpected(
+    return exist.transform([](bool) {});
+  return std::unexpected(
     failure{errc::schema,
             "the roles run_id and parent need the workflow tables, which do "
             "not exist; create them with the output of inboxctl ddl, or with "
@@ -139,7 +140,7 @@ expected<migration_result> apply_migrations(connection& link,
         return run_migrations(link, schema, version);
       });
     });
-  return done.and_then([&] { return from; }).map([latest](auto version) {
+  return done.and_then([&] { return from; }).transform([latest](auto version) {
     return migration_result{.from = version, .to = latest};
   });
 }
@@ -166,7 +167,7 @@ expected<void> check_standard_version(connection& link, const database& source,
       return refuse(errc::schema, std::string{"the table does not exist; "}
                                     + create_standard_advice);
     })
-    .map_error([&](failure why) {
+    .transform_error([&](failure why) {
       return std::move(why).on_table(description.name().qualified());
     });
 }

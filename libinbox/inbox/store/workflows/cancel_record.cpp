@@ -13,7 +13,7 @@ expected<cancel_stage> read_cancel_stage(const executor& tables,
     .rows("SELECT state, result FROM {inbox_steps} "
           "WHERE run_id = ? AND kind = 'cancel' AND name = 'cancel'",
           {run_id})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       if (found.empty())
         return cancel_stage::unhandled;
       if (text_at(found.front(), 0) != to_string(step_state::cancelled))
@@ -41,7 +41,7 @@ expected<bool> request_cleanup(const executor& tables, const value& id,
     {step_time(now), run_id});
   if (cleans_up != true)
     return cleans_up;
-  return set_due_time(tables, id, now).map([] { return true; });
+  return set_due_time(tables, id, now).transform([] { return true; });
 }
 
 expected<bool> is_parked(const executor& tables, const value& id,
@@ -60,7 +60,7 @@ find_open_fan_out(const executor& tables, std::string_view run_id) {
     .rows(
       "SELECT name FROM {inbox_fan_outs} WHERE run_id = ? AND remaining > 0",
       {run_id})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       return found.empty() ? std::nullopt
                            : std::optional{text_at(found.front(), 0)};
     });

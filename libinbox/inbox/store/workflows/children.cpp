@@ -128,7 +128,7 @@ read_children(const executor& tables, std::string_view run_id,
               "ON c.fan_out_key = f.fan_out_key WHERE f.run_id = ?? "
               "ORDER BY f.added_us, f.name, c.ordinal",
           {run_id, and_named(name)})
-    .map([](const std::vector<row>& found) {
+    .transform([](const std::vector<row>& found) {
       std::vector<stored_child> children(found.size());
       std::ranges::transform(found, children.begin(), to_child);
       return children;
@@ -158,7 +158,7 @@ read_result_page(const executor& tables,
      .condition = "fan_out_key = ? AND ordinal = ?",
      .values = keys});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   if (found->size() != places.size())
     return refuse(errc::interrupted,
                   "the children were deleted while their results were read");
@@ -183,7 +183,7 @@ read_child_results(const executor& tables,
 
 expected<std::vector<child_status>>
 read_unfinished_children(const executor& tables, std::string_view run_id) {
-  return read_children(tables, run_id).map([](const auto& children) {
+  return read_children(tables, run_id).transform([](const auto& children) {
     std::vector<child_status> unfinished;
     for (const auto& child : children)
       if (child.state == child_state::unfinished)
@@ -208,7 +208,7 @@ expected<void> follow_parent(const executor& target, const value& run_id) {
   const auto found = target.rows("SELECT {id} FROM {jobs} WHERE {run_id} = ?",
                                  {run_id});
   if (!found || found->empty())
-    return found.map([](const auto&) {});
+    return found.transform([](const auto&) {});
   return target.execute(
     "UPDATE {inbox_fan_outs} SET parent = ? WHERE run_id = ?",
     {parent_address(*target.of.queue, value::copy_of(found->front().at(0))),

@@ -38,7 +38,7 @@ expected<void> record_outcomes(const executor& tables, const std::string& key,
            "AND ordinal BETWEEN ? AND ?",
            {to_string(state), cases(some.first(pairs), texts), key, some, *low,
             *high})
-      .map([&ended](const execution& done) {
+      .transform([&ended](const execution& done) {
         ended += static_cast<std::int64_t>(done.affected);
       });
   });
@@ -64,14 +64,14 @@ expected<void> finish_fan_out(write_batch& batch, const value& key) {
   const auto found = tables.rows(
     "SELECT parent, run_id FROM {inbox_fan_outs} WHERE fan_out_key = ?", {key});
   if (!found || found->empty())
-    return found.map([](const auto&) {});
+    return found.transform([](const auto&) {});
   const auto run_id = text_at(found->front(), 1);
   auto is_needed = wake_parent(batch, text_at(found->front(), 0), run_id);
   if (is_needed == false)
     is_needed = tables.any(
       "SELECT 1 FROM {inbox_steps} WHERE run_id = ? LIMIT 1", {run_id});
   return is_needed == false ? delete_by_keys(tables, {&key, 1})
-                            : is_needed.map([](bool) {});
+                            : is_needed.transform([](bool) {});
 }
 
 /// The row's lock makes exactly one transaction see the count reach zero.
@@ -82,7 +82,7 @@ expected<void> count_down(write_batch& batch, const value& key,
     "WHERE fan_out_key = ? AND remaining > ?",
     {ended, key, ended});
   if (!has_more || *has_more)
-    return has_more.map([](bool) {});
+    return has_more.transform([](bool) {});
   return batch.tables()
     .execute("UPDATE {inbox_fan_outs} SET remaining = remaining - ? "
              "WHERE fan_out_key = ?",
@@ -121,7 +121,7 @@ expected<void> reopen_dead_children(const executor& tables,
     "SELECT fan_out_key, name FROM {inbox_fan_outs} WHERE run_id = ? ORDER BY "
     "1",
     {run_id});
-  auto done = fan_outs.map([](const auto&) {});
+  auto done = fan_outs.transform([](const auto&) {});
   for (std::size_t at = 0; done && at < fan_outs->size(); ++at) {
     if (std::ranges::count(except, text_at((*fan_outs)[at], 1)) > 0)
       continue;

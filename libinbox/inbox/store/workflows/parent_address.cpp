@@ -60,7 +60,7 @@ expected<bool> wake_parent(write_batch& batch, std::string_view address,
     };
     const auto jobs = table_name::parse(field("table"));
     if (!jobs)
-      return tl::make_unexpected(jobs.error());
+      return std::unexpected(jobs.error());
     const auto column = [&field](const char* name) -> sql::fragment {
       return [stored = field(name)](sql::writer& out) { out.name(stored); };
     };

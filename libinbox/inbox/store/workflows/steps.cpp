@@ -34,7 +34,7 @@ expected<step_record> to_step_record(const row& stored) {
   const auto kind = parse_step_word(stored.at(1), step_kind::mailbox);
   const auto state = parse_step_word(stored.at(3), step_state::cancelled);
   if (!kind || !state)
-    return tl::make_unexpected(kind ? state.error() : kind.error());
+    return std::unexpected(kind ? state.error() : kind.error());
   const auto result = stored.at(5).as_octets();
   return step_record{
     .name = text_at(stored, 2),
@@ -76,12 +76,12 @@ expected<std::vector<step_record>> read_steps(const executor& tables,
     "ended_at FROM {inbox_steps} WHERE run_id = ?",
     {run_id});
   if (!found)
-    return tl::make_unexpected(found.error());
+    return std::unexpected(found.error());
   std::vector<step_record> all;
   for (const auto& stored : *found) {
     auto record = to_step_record(stored);
     if (!record)
-      return tl::make_unexpected(std::move(record).error());
+      return std::unexpected(std::move(record).error());
     all.push_back(std::move(*record));
   }
   std::ranges::sort(all, {}, [](const step_record& step) {
@@ -155,7 +155,7 @@ expected<std::vector<row>> read_open_waits(const executor& tables,
       "f.run_id "
       "AND s.kind = 'children' AND s.name = f.name AND s.state = 'timed_out')",
       {run_ids})
-    .map([&waits](const std::vector<row>& fan_outs) {
+    .transform([&waits](const std::vector<row>& fan_outs) {
       waits->insert(waits->end(), fan_outs.begin(), fan_outs.end());
       return std::move(*waits);
     });

@@ -19,7 +19,9 @@ public:
     if (auto idle = take())
       return idle;
     auto fresh = std::make_unique<Connection>();
-    return fresh->open(arguments...).map([&] { return std::move(fresh); });
+    return fresh->open(arguments...).transform([&] {
+      return std::move(fresh);
+    });
   }
 
   /// @pre no reply is outstanding on it.

@@ -18,7 +18,7 @@ struct control_lines {
     const bool is_lookup = text == "lookup";
     ++(is_lookup ? lookups : reads);
     if (!is_lookup && refuses)
-      return tl::make_unexpected(*refuses);
+      return std::unexpected(*refuses);
     row_set::builder rows{{"kind", "name", "value"}};
     if (is_lookup && is_there)
       for (int i = 0; i < 3; ++i)

@@ -60,7 +60,7 @@ template <class Db>
 auto added_by(transaction<Db>& tx) {
   return [&tx](const subscription& to, const new_row& row) {
     return enqueue_many(tx, to, std::span<const new_row>{&row, 1})
-      .map([](const auto&) {});
+      .transform([](const auto&) {});
   };
 }
 

@@ -28,7 +28,7 @@ public:
     // On a session of its own: the test may have broken off the other.
     auto last = make(where());
     if (last->open())
-      last->execute("DROP DATABASE " + schema_, {});
+      (void)last->execute("DROP DATABASE " + schema_, {});
   }
 
   bool is_mariadb() const { return found_->get() == mysql::product::mariadb; }

@@ -39,7 +39,7 @@ public:
     // On a session of its own: the test may have broken off the other.
     postgres::connection last{where(), {}};
     if (last.open())
-      last.execute("DROP SCHEMA " + schema_ + " CASCADE", {});
+      (void)last.execute("DROP SCHEMA " + schema_ + " CASCADE", {});
   }
 
   postgres::address where() const {

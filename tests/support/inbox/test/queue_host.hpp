@@ -22,15 +22,15 @@ struct queue_host {
   /// Sends a request now. @returns a function that waits for the reply.
   template <class Reply, class Actor, class... Arguments>
   auto send(const Actor& to, Arguments... arguments) {
-    return [request = actors::ask(self.ptr(), to, 3600s,
-                                  arguments...)]() mutable {
-      expected<Reply> reply;
-      std::move(request).receive([&](Reply& got) { reply = std::move(got); },
-                                 [&](const caf::error& why) {
-                                   reply = tl::make_unexpected(to_failure(why));
-                                 });
-      return reply;
-    };
+    return
+      [request = actors::ask(self.ptr(), to, 3600s, arguments...)]() mutable {
+        expected<Reply> reply;
+        std::move(request).receive([&](Reply& got) { reply = std::move(got); },
+                                   [&](const caf::error& why) {
+                                     reply = std::unexpected(to_failure(why));
+                                   });
+        return reply;
+      };
   }
 
   template <class Reply = std::int64_t, class Actor, class... Arguments>

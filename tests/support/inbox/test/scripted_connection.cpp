@@ -77,7 +77,7 @@ expected<server_facts> scripted_connection::open() {
   if (table_->opens_to_fail_ > 0) {
     --table_->opens_to_fail_;
     lost_ = true;
-    return tl::make_unexpected(*table_->open_failure_);
+    return std::unexpected(*table_->open_failure_);
   }
   return server_facts{"scripted", "1"};
 }
@@ -129,7 +129,7 @@ trip_result scripted_connection::fail_all(const trip& request,
   answer_all(request.extensions, went, why, r.extensions);
   answer_all(request.read_backs, settled::how::failed, why, r.read_backs);
   if (request.claim)
-    r.claim = tl::make_unexpected(why);
+    r.claim = std::unexpected(why);
   unlock(); // whatever the failure, the transaction is over
   if (why.is_session_lost()) {
     lost_ = true;

@@ -79,7 +79,7 @@ CAF_TEST(a row whose id does not read is told and leaves its claim) {
 CAF_TEST(the row of a failing handler is retried after the backoff) {
   start();
   arrive_fresh(1, 1);
-  answer(tl::make_unexpected(handler_threw));
+  answer(std::unexpected(handler_threw));
   const auto end = write();
   CAF_CHECK(end.what == event::retry_after);
   CAF_CHECK(end.delay >= 900ms && end.delay <= 1100ms);
@@ -90,7 +90,7 @@ CAF_TEST(the row of a failing handler is retried after the backoff) {
 CAF_TEST(a failure policy of stop ends the queue with the failure) {
   start(form::lease, [](auto& s) { s.on_failure = fail_fast; });
   arrive_fresh(1, 1);
-  answer(tl::make_unexpected(handler_threw));
+  answer(std::unexpected(handler_threw));
   write();
   CAF_REQUIRE_EQUAL(ended.size(), 1u);
   CAF_CHECK(ended[0]->code() == errc::handler_failed);

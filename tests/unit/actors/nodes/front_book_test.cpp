@@ -120,7 +120,7 @@ CAF_TEST(an error of a database is repeated after a pause and an answer is not) 
   pass(100ms);
   const auto again = take_one("first");
   CAF_CHECK_NOT_EQUAL(again.server, failed.server);
-  reply(again, tl::make_unexpected(
+  reply(again, std::unexpected(
                  failure{errc::busy, "no"}.with_fate(request_fate::ended)));
   CAF_CHECK_EQUAL(results.at("first").error().code(), errc::busy);
   take_one("second");

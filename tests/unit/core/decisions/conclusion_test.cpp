@@ -112,7 +112,7 @@ CAF_TEST(the first policy that fits a failure goes before that for all) {
                              });
   const auto end_of = [&of](failure why) {
     const auto c = conclude(test::deliver(of, {42}),
-                            tl::make_unexpected(std::move(why)), {0.5});
+                            std::unexpected(std::move(why)), {0.5});
     return c.stops ? event::release : c.decision.end.what;
   };
   const auto threw = [](const auto& what) {

@@ -98,7 +98,7 @@ CAF_TEST(C-236 a handler has a connection for its call alone) {
   CAF_CHECK(unbox(run(call)) == drop());
   CAF_CHECK_EQUAL(from->of.queries, 1);
   CAF_CHECK(!from->is_lent);
-  run(adapt(ask_and_throw));
+  (void)run(adapt(ask_and_throw));
   CAF_CHECK(!from->is_lent);
 }
 

@@ -130,13 +130,15 @@ CAF_TEST(C-131 raw inputs take the octets as they are) {
   const std::string octets{"\x00\xff\xfe\n", 4};
   std::string seen;
   const auto payload = value::bytes(octets);
-  run(adapt([&](std::string_view in) { seen = in; }), payload);
+  (void)run(adapt([&](std::string_view in) { seen = in; }), payload);
   CAF_CHECK_EQUAL(seen, octets);
   seen.clear();
-  run(adapt([&](const std::string& in, context&) { seen = in; }), payload);
+  (void)run(adapt([&](const std::string& in, context&) { seen = in; }),
+            payload);
   CAF_CHECK_EQUAL(seen, octets);
   std::size_t size = 0;
-  run(adapt([&](std::span<const std::byte> in) { size = in.size(); }), payload);
+  (void)run(adapt([&](std::span<const std::byte> in) { size = in.size(); }),
+            payload);
   CAF_CHECK_EQUAL(size, 4u);
 }
 

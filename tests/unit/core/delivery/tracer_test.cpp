@@ -41,7 +41,7 @@ public:
 
 handler sending(const publisher& by, header_map own = {}) {
   return handler{[by, own](const delivery&, context&) -> handled {
-    return by(outgoing{"x", "", own}).map([] { return ack(); });
+    return by(outgoing{"x", "", own}).transform([] { return ack(); });
   }};
 }
 
@@ -54,11 +54,12 @@ handled call(const handler& which, const delivery& d) {
 
 CAF_TEST(what a handler sends has the trace of its delivery and no more) {
   post to;
-  call(traced(sending(to.sends()), {}), make_row(in_a_trace));
-  call(traced(sending(to.sends(), {{"traceparent", "own"}}), {}),
-       make_row(in_a_trace));
-  call(traced(sending(to.sends()), {}), make_row(R"({"tracestate": "v=1"})"));
-  to.sends()(outgoing{"x"});
+  (void)call(traced(sending(to.sends()), {}), make_row(in_a_trace));
+  (void)call(traced(sending(to.sends(), {{"traceparent", "own"}}), {}),
+             make_row(in_a_trace));
+  (void)call(traced(sending(to.sends()), {}),
+             make_row(R"({"tracestate": "v=1"})"));
+  (void)to.sends()(outgoing{"x"});
   CAF_REQUIRE_EQUAL(to.sent.size(), 4u);
   CAF_CHECK(
     (to.sent[0] == header_map{{"traceparent", parent}, {"tracestate", "v=1"}}));
@@ -105,7 +106,7 @@ CAF_TEST(of a batch only one row has what is sent) {
     return {"", [&spans](const handled&) { ++spans; }};
   };
   const batch_handler plain{[by = to.sends()](auto rows, const auto&) {
-    by(outgoing{"x"});
+    (void)by(outgoing{"x"});
     return std::vector<handled>(rows.size(), ack());
   }};
   const auto shared = std::make_shared<const delivery>(make_row(in_a_trace));
@@ -145,8 +146,8 @@ CAF_TEST(trace headers count in any case) {
   post to;
   const auto row = make_row(R"({"TraceState": "v=1", "Traceparent": " )"
                             + parent + "\"}");
-  call(traced(sending(to.sends()), {}), row);
-  call(traced(sending(to.sends(), {{"TRACEPARENT", child}}), {}), row);
+  (void)call(traced(sending(to.sends()), {}), row);
+  (void)call(traced(sending(to.sends(), {{"TRACEPARENT", child}}), {}), row);
   CAF_CHECK((to.sent.at(0)
              == header_map{{"traceparent", parent}, {"tracestate", "v=1"}}));
   CAF_CHECK((to.sent.at(1) == header_map{{"TRACEPARENT", child}}));
