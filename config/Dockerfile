@@ -35,7 +35,6 @@ RUN apt-get update \
     libcpp-httplib0.41 \
     libcurl4t64 \
     libdate-tz3 \
-    libfmt11 \
     libhiredis1.1.0 \
     libmysqlcppconn7t64 \
     libnats3.14 \

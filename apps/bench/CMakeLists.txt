@@ -13,7 +13,7 @@ inbox_program(bench
     report_json.cpp
     stopwatch.cpp
     summary.cpp
-  LINK inbox::actors fmt::fmt)
+  LINK inbox::actors)
 target_include_directories(bench SYSTEM PRIVATE "${CLI11_INCLUDE_DIR}")
 
 if(INBOX_NODES)

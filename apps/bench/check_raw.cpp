@@ -2,10 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <format>
 #include <optional>
 #include <ostream>
-
-#include <fmt/core.h>
 
 namespace bench {
 
@@ -68,7 +67,7 @@ bool check_raw(std::ostream& to, const report& all) {
       continue;
     is_empty = false;
     const bool keeps_up = *found >= enough * k.ratio;
-    to << fmt::format("{}: {} is {:.2f} of {}, known {:.2f}{}\n", k.scenario,
+    to << std::format("{}: {} is {:.2f} of {}, known {:.2f}{}\n", k.scenario,
                       k.loop, *found, k.other, k.ratio,
                       keeps_up ? "" : "  TOO SLOW");
     good = good && keeps_up;

@@ -1,6 +1,7 @@
 // Measures requests to durable actors, each from the caller to its reply. The
 // script `compare` runs the rounds.
 
+#include <format>
 #include <random>
 
 #include <CLI/CLI.hpp>
@@ -8,8 +9,6 @@
 #include <caf/io/middleman.hpp>
 #include <caf/scoped_actor.hpp>
 #include <caf/type_id.hpp>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "inbox/actors/durable_handle.hpp"
 #include "inbox/actors/node_port.hpp"
@@ -81,7 +80,7 @@ struct counter {
     if (!message.pass_to.empty())
       effects.send(message.pass_to, bench::add{});
     for (std::int64_t timer = 0; timer < message.timers; ++timer)
-      effects.set_timer(fmt::format("timer {}", timer), 5min, silence{});
+      effects.set_timer(std::format("timer {}", timer), 5min, silence{});
     return total += message.amount;
   }
 
@@ -114,7 +113,7 @@ public:
   }
   std::string any_actor() { return std::to_string(random_() % actors_); }
   [[nodiscard]] std::string request_key() const {
-    return fmt::format("{}-{}", begin_.time_since_epoch().count(), sent_);
+    return std::format("{}-{}", begin_.time_since_epoch().count(), sent_);
   }
 
 private:
@@ -214,7 +213,7 @@ int ask_as_front_node(caf::actor_system& system,
                       const load& wanted) {
   inbox::front_node_settings settings;
   for (const auto port : ports)
-    settings.services.push_back(fmt::format("127.0.0.1:{}", port));
+    settings.services.push_back(std::format("127.0.0.1:{}", port));
   const auto front = or_exit(inbox::front_node::open(system, settings));
   return ask_by_handle(system, front.handle(counters), wanted);
 }
@@ -266,7 +265,7 @@ int ask_by_insert(const std::string& url, const load& wanted) {
     }
     if (!requests.empty())
       client.exec(
-        fmt::format("INSERT INTO inbox_jobs (queue, partition_key, payload) "
+        std::format("INSERT INTO inbox_jobs (queue, partition_key, payload) "
                     "SELECT 'inbox.signals', value->>'key', value "
                     "FROM json_array_elements({})",
                     client.quote(requests.dump())));
@@ -275,9 +274,9 @@ int ask_by_insert(const std::string& url, const load& wanted) {
     for (const auto& [key, sent] : open)
       keys.push_back(key);
     for (const auto& reply :
-         client.exec(fmt::format("SELECT request_key, error FROM inbox_replies "
-                                 "WHERE request_key = ANY('{{{}}}')",
-                                 fmt::join(keys, ",")))) {
+         client.exec(std::format("SELECT request_key, error FROM inbox_replies "
+                                 "WHERE request_key = ANY('{{{:n:}}}')",
+                                 keys))) {
       if (!reply[1].is_null())
         throw std::runtime_error{reply[1].c_str()};
       replies.on_done(open.extract(reply[0].c_str()).mapped());

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <ctime>
 #include <fstream>
+#include <print>
 #include <string>
 #include <string_view>
 #include <thread>
 #include <utility>
 
-#include <fmt/format.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -35,7 +35,7 @@ double machine_cpu() {
 
 void print_figure(std::string_view name, double value) {
   if (value > 0)
-    fmt::print(" {}={:.{}f}", name, value, value < 100 ? 2 : 0);
+    std::print(" {}={:.{}f}", name, value, value < 100 ? 2 : 0);
 }
 
 } // namespace
@@ -55,21 +55,21 @@ cpu_times cpu_times::since(const cpu_times& start) const {
 
 int measurement::report() {
   if (delays.empty()) {
-    fmt::print(stderr, "no work ended after the warm-up\n");
+    std::print(stderr, "no work ended after the warm-up\n");
     return 1;
   }
   std::ranges::sort(delays);
   const auto count = static_cast<double>(delays.size());
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
-  fmt::print("per_second={:.0f}", count / seconds);
+  std::print("per_second={:.0f}", count / seconds);
   print_figure("ms", delays[delays.size() / 2] * 1e3);
   print_figure("memory_mb", static_cast<double>(usage.ru_maxrss) / 1024);
   print_figure("library_us", cpu.library * 1e6 / count);
   print_figure("server_us", cpu.server * 1e6 / count);
   print_figure("total_us", cpu.total * 1e6 / count);
   print_figure("claims", static_cast<double>(claims) / count);
-  fmt::print("\n");
+  std::print("\n");
   return 0;
 }
 

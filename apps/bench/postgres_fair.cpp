@@ -1,11 +1,10 @@
 // Fair turns and limits, on the standard table. Each subject refills the table,
 // and prints the pages that the server touched for each job.
 #include <algorithm>
+#include <format>
 #include <iostream>
 #include <semaphore>
 #include <thread>
-
-#include <fmt/format.h>
 
 #include "inbox/admin.hpp"
 #include "inbox/delivery/handler_adapt.hpp"
@@ -44,7 +43,7 @@ indexed_queue(const std::string& url, const inbox::subscription_settings& how) {
 inbox::expected<pg_result> fill_keys(pg_link& link, const keyed_load& load,
                                      std::size_t due) {
   return link
-    .run(fmt::format(
+    .run(std::format(
       "TRUNCATE {0} RESTART IDENTITY; INSERT INTO {0} (queue, payload, "
       "partition_key, run_at) SELECT '{1}', repeat('x', {2}), 'tenant-' || n % "
       "{3}, now() + (n > {4})::int * interval '1 day' FROM generate_series(1, "
@@ -53,7 +52,7 @@ inbox::expected<pg_result> fill_keys(pg_link& link, const keyed_load& load,
       fair_bench_table, group_name, payload_size, load.keys, due,
       due * (1 + load.delayed_per_job), load.busy_key_jobs))
     .and_then([&link](const pg_result&) {
-      return link.run(fmt::format("VACUUM (ANALYZE) {}", fair_bench_table));
+      return link.run(std::format("VACUUM (ANALYZE) {}", fair_bench_table));
     });
 }
 
@@ -99,11 +98,11 @@ inbox::expected<void> drain_keys(const std::string& name,
     })
     .and_then([&] { return pages_touched(*link); })
     .and_then([&](double after) {
-      std::cerr << fmt::format(
+      std::cerr << std::format(
         "pages for each job: {:.1f} ({})\n",
         (after - *before) / static_cast<double>(rows.rows()), name);
       return link->run(
-        fmt::format("DELETE FROM {} WHERE run_at > now() OR payload = ''",
+        std::format("DELETE FROM {} WHERE run_at > now() OR payload = ''",
                     fair_bench_table));
     })
     .transform([](const pg_result&) {});
@@ -129,7 +128,7 @@ inbox::expected<void> overtake(const std::string& url, stopwatch& watch,
   };
   std::counting_semaphore<> started{0};
   inbox::service service{inbox::postgres::pool(url)};
-  auto done = run(fmt::format(
+  auto done = run(std::format(
     "UPDATE {0} SET run_at = now() + interval '1 day', partition_key = id; "
     "INSERT INTO {0} (queue, partition_key) SELECT '{1}', 'large' FROM "
     "generate_series(1, 1000000); ANALYZE {0}",
@@ -145,7 +144,7 @@ inbox::expected<void> overtake(const std::string& url, stopwatch& watch,
   done = done.and_then([&service] { return service.start(); });
   watch.start();
   for (std::size_t id = 1; done && id <= rows.rows(); ++id) {
-    done = run(fmt::format("UPDATE {} SET run_at = now() WHERE id = {}",
+    done = run(std::format("UPDATE {} SET run_at = now() WHERE id = {}",
                            fair_bench_table, id));
     const auto due = steady_clock::now();
     if (done && !started.try_acquire_for(std::chrono::minutes{1}))
@@ -155,14 +154,14 @@ inbox::expected<void> overtake(const std::string& url, stopwatch& watch,
   watch.stop();
   return done.and_then([&service] { return service.stop(); }).and_then([&] {
     return run(
-      fmt::format("DELETE FROM {} WHERE payload = ''", fair_bench_table));
+      std::format("DELETE FROM {} WHERE payload = ''", fair_bench_table));
   });
 }
 
 scenario fair_scenario(const std::shared_ptr<stage>& table,
                        const std::string& url, int keys) {
   return {
-    .name = fmt::format("postgres.fair.keys_{}", keys),
+    .name = std::format("postgres.fair.keys_{}", keys),
     .on = table,
     .subjects = {keyed_subject("inbox, fair", url, {.keys = keys}),
                  keyed_subject("inbox, plain", url,

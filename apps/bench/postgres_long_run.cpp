@@ -2,11 +2,11 @@
 // line of CSV for each interval.
 
 #include <algorithm>
+#include <format>
 #include <fstream>
 #include <iostream>
 #include <thread>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "inbox/actors/outbox.hpp"
@@ -73,7 +73,7 @@ inbox::workflow<> steps_around_sleep(inbox::steps& s, long_run_counts& counts) {
 
 /// The mixed load has three priorities, and delays every tenth job.
 std::string insert_jobs(std::int64_t first, std::int64_t last, bool is_mixed) {
-  return fmt::format(
+  return std::format(
     "INSERT INTO {0} (queue, priority, run_at, payload) SELECT 'jobs', {3}, "
     "due, rpad((extract(epoch FROM due) * 1e6)::bigint::text, {5}, 'x') FROM "
     "(SELECT n, now() + {4} AS due FROM generate_series({1}, {2}) AS n) AS j;",
@@ -83,7 +83,7 @@ std::string insert_jobs(std::int64_t first, std::int64_t last, bool is_mixed) {
 
 /// One workflow for 20 jobs, and one message for 4, with 1,000 keys.
 std::string insert_others(std::int64_t first, std::int64_t last) {
-  return fmt::format(
+  return std::format(
     "INSERT INTO {0} (queue) SELECT 'flows' FROM generate_series({2}, {3}) AS "
     "n WHERE n % 20 = 0; INSERT INTO {1} (name, partition_key, payload) SELECT "
     "'{4}', n / 4 % 1000, repeat('x', {5}) FROM generate_series({2}, {3}) AS n "
@@ -151,7 +151,7 @@ private:
     const auto all = std::max(1.0, growth(&reading::jobs)
                                      + growth(&reading::workflows)
                                      + growth(&reading::messages));
-    std::cout << fmt::format(
+    std::cout << std::format(
       "{:.0f},{:d},{:.0f},{:.0f},{:.0f},{:.0f},{:.0f},{:.0f},{:.0f},{:.0f},"
       "{:.1f},{:.1f}\n",
       now.seconds, has_snapshot, growth(&reading::jobs) / seconds,

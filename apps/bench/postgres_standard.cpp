@@ -1,7 +1,5 @@
+#include <format>
 #include <future>
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "inbox/admin.hpp"
 #include "inbox/job_queue.hpp"
@@ -26,7 +24,7 @@ public:
     : server_{std::move(server)}, url_{std::move(url)} {}
 
   inbox::expected<void> fill(std::size_t rows) override {
-    const auto insert = fmt::format(
+    const auto insert = std::format(
       "INSERT INTO {} (queue, payload) SELECT '{}', repeat('x', {}) FROM "
       "generate_series(1, {})",
       standard_bench_table, group_name, payload_size, rows);
@@ -38,7 +36,7 @@ public:
       })
       .and_then([&](const auto&) { return run(insert); })
       .and_then([this](const auto&) {
-        return run(fmt::format("VACUUM (ANALYZE) {}", standard_bench_table));
+        return run(std::format("VACUUM (ANALYZE) {}", standard_bench_table));
       })
       .transform([](const auto&) {});
   }
@@ -51,7 +49,7 @@ public:
 
   /// Finished jobs stay in the table, and do not count.
   inbox::expected<std::size_t> left() override {
-    return run(fmt::format("SELECT count(*) FROM {} WHERE status <> 'done'",
+    return run(std::format("SELECT count(*) FROM {} WHERE status <> 'done'",
                            standard_bench_table))
       .transform([](const pg_result& counted) {
         return std::stoul(PQgetvalue(counted.get(), 0, 0));
@@ -96,7 +94,7 @@ subject standard_service(std::string name, const std::string& url,
 /// Settles the last hundred jobs and claims the next in one statement. All jobs
 /// of the stage have the same due time, so the last id is a sufficient mark.
 std::string settle_and_claim_text(bool deletes) {
-  return fmt::format(
+  return std::format(
     "WITH settled AS ({1} WHERE id = ANY($1::bigint[]) AND attempts = 1) "
     "UPDATE {0} SET status = 'running', attempts = attempts + 1, locked_until "
     "= now() + interval '30 s' WHERE ctid = ANY(ARRAY(SELECT ctid FROM {0} "
@@ -105,11 +103,10 @@ std::string settle_and_claim_text(bool deletes) {
     "ORDER BY run_at, id LIMIT 100 FOR NO KEY UPDATE SKIP LOCKED)) "
     "RETURNING id, run_at, payload",
     standard_bench_table,
-    fmt::format(fmt::runtime(deletes ? "DELETE FROM {}"
-                                     : "UPDATE {} SET status = 'done', "
-                                       "finished_at = now(), locked_until = "
-                                       "NULL"),
-                standard_bench_table),
+    deletes ? std::format("DELETE FROM {}", standard_bench_table)
+            : std::format("UPDATE {} SET status = 'done', finished_at = now(), "
+                          "locked_until = NULL",
+                          standard_bench_table),
     group_name);
 }
 
@@ -124,7 +121,7 @@ inbox::expected<void> drain_standard(pg_link& link, tally& rows) {
     if (!claimed)
       return std::unexpected(claimed.error());
     const auto ids = handle(*claimed, rows);
-    held = fmt::format("{{{}}}", fmt::join(ids, ","));
+    held = std::format("{{{:n:}}}", ids);
     if (!ids.empty()) {
       due = inbox::to_rfc3339(time_at(*claimed, 0, 1));
       last_id = std::ranges::max(ids);
@@ -184,7 +181,7 @@ inbox::expected<void> add_children(const std::string& url, inbox::admin& admin,
   const inbox::job_queue<std::string> children{std::string{group_name},
                                                standard_bench_table};
   const std::vector payloads(count, std::string(payload_size, 'x'));
-  return run_sql(url, fmt::format("TRUNCATE {} RESTART IDENTITY",
+  return run_sql(url, std::format("TRUNCATE {} RESTART IDENTITY",
                                   standard_bench_table))
     .and_then([&] { return admin.migrate(parents_table); })
     .and_then([&](const auto&) {
@@ -192,7 +189,7 @@ inbox::expected<void> add_children(const std::string& url, inbox::admin& admin,
     })
     .and_then([&](const auto&) {
       return run_sql(url,
-                     fmt::format("VACUUM (ANALYZE) {}", standard_bench_table));
+                     std::format("VACUUM (ANALYZE) {}", standard_bench_table));
     });
 }
 

@@ -2,11 +2,10 @@
 // second. Somebody keeps a snapshot during the middle third, and somebody else
 // asks small questions of another table. Each minute is told of.
 #include <algorithm>
+#include <format>
 #include <iostream>
 #include <thread>
 #include <utility>
-
-#include <fmt/format.h>
 
 #include "databases.hpp"
 #include "enqueue.hpp"
@@ -116,7 +115,7 @@ public:
     const auto handled = rows_.handled();
     const std::chrono::duration<double> passed = now - since_;
     const auto [half, most] = beside.take();
-    std::cerr << fmt::format(
+    std::cerr << std::format(
       "  {}: {:.0f} rows/s, {} wait, table {:.1f} MB; beside it {:.2f} ms, "
       "p99 {:.2f} ms\n",
       who_, static_cast<double>(handled - before_) / passed.count(),

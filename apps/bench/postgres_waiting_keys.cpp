@@ -1,8 +1,7 @@
 // Counts the statements of two services while every key of their queue waits
 // for its rate limit.
+#include <format>
 #include <iostream>
-
-#include <fmt/format.h>
 
 #include "inbox/admin.hpp"
 #include "inbox/delivery/handler_adapt.hpp"
@@ -28,13 +27,13 @@ constexpr auto waiting_keys_setup
 /// Tracking is off by default, because it would slow the other scenarios.
 inbox::pool tracked_pool(const std::string& url) {
   return inbox::postgres::pool(
-    fmt::format("{}{}options=-cpg_stat_statements.track%3Dtop", url,
+    std::format("{}{}options=-cpg_stat_statements.track%3Dtop", url,
                 url.find('?') == std::string::npos ? '?' : '&'));
 }
 
 inbox::expected<double> statements_after(pg_link& link, int seconds) {
   return link
-    .run(fmt::format("SELECT pg_sleep({}); SELECT sum(calls) FROM "
+    .run(std::format("SELECT pg_sleep({}); SELECT sum(calls) FROM "
                      "pg_stat_statements",
                      seconds))
     .transform([](const pg_result& sum) {
@@ -49,7 +48,7 @@ inbox::expected<void> print_statement_rates(pg_link& link, std::size_t keys) {
   for (int from = 0; before && from < 3 * interval; from += interval) {
     auto after = statements_after(link, interval);
     if (after)
-      std::cerr << fmt::format("statements a second for each service: {:.1f} "
+      std::cerr << std::format("statements a second for each service: {:.1f} "
                                "({} keys, seconds {} to {})\n",
                                (*after - *before) / interval / 2, keys, from,
                                from + interval);
@@ -79,7 +78,7 @@ inbox::expected<void> serve_until_keys_wait(const std::string& url,
   }
   if (done && !keys.wait_for_all(std::chrono::seconds{45}))
     return inbox::refuse(inbox::errc::timed_out,
-                         fmt::format("only {} of {} keys started a job in time",
+                         std::format("only {} of {} keys started a job in time",
                                      keys.handled(), keys.rows()));
   watch.stop();
   return done.and_then([&] { return print_statement_rates(link, keys.rows()); })
@@ -109,7 +108,7 @@ postgres_waiting_key_scenarios(const std::shared_ptr<stage>& table,
     return {};
   const auto with_keys = [&](std::size_t keys) -> scenario {
     return {
-      .name = fmt::format("postgres.waiting.keys_{}", keys),
+      .name = std::format("postgres.waiting.keys_{}", keys),
       .on = table,
       .subjects = {{.name = "inbox, two services",
                     .connections = 2 * inbox::postgres::pool_settings{}.size,

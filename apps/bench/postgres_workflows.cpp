@@ -1,7 +1,6 @@
+#include <format>
 #include <iostream>
 #include <thread>
-
-#include <fmt/format.h>
 
 #include "inbox/postgres/jobs.hpp"
 #include "inbox/workflow.hpp"
@@ -43,7 +42,7 @@ inbox::workflow<> three_steps(inbox::steps& s, tally& rows) {
 }
 
 subject workflow_subject(const std::string& url, std::uint32_t prefetch) {
-  return {.name = fmt::format("inbox, prefetch {}", prefetch),
+  return {.name = std::format("inbox, prefetch {}", prefetch),
           .connections = inbox::postgres::pool_settings{}.size,
           .drain = [url, prefetch](stopwatch& watch, tally& rows) {
             inbox::service service{inbox::postgres::pool(url)};
@@ -59,7 +58,7 @@ subject workflow_subject(const std::string& url, std::uint32_t prefetch) {
 inbox::expected<void> add_sleepers(const std::string& url, std::size_t count) {
   return run_all(
     url,
-    {fmt::format(
+    {std::format(
        "WITH jobs AS (INSERT INTO {} (queue, run_at, run_id) SELECT '{}', "
        "now() + interval '1 day', md5(random()::text) FROM generate_series(1, "
        "{}) RETURNING run_id, (extract(epoch FROM run_at) * 1e6)::bigint AS "
@@ -68,7 +67,7 @@ inbox::expected<void> add_sleepers(const std::string& url, std::size_t count) {
        "started_at, due_at) SELECT run_id, 'sleep', 'a day', 'waiting', 1, due "
        "- 86400000000, due FROM jobs",
        workflow_bench_table, group_name, count),
-     fmt::format("VACUUM (ANALYZE) {}", workflow_bench_table)});
+     std::format("VACUUM (ANALYZE) {}", workflow_bench_table)});
 }
 
 subject busy_subject(std::string name, const std::string& url,
@@ -82,7 +81,7 @@ subject busy_subject(std::string name, const std::string& url,
               .and_then([&] { return drain(service, watch, rows); })
               .and_then([&url] {
                 return run_all(
-                  url, {fmt::format("DELETE FROM {} WHERE run_id IS NOT NULL",
+                  url, {std::format("DELETE FROM {} WHERE run_id IS NOT NULL",
                                     workflow_bench_table)});
               });
           }};
@@ -119,7 +118,7 @@ inbox::expected<void> send_numbers(const std::string& url,
         return std::unexpected(done.error());
     if (load.sends_meanwhile && sent % 20'000 == 0) {
       const auto now = std::chrono::steady_clock::now();
-      std::cerr << fmt::format(
+      std::cerr << std::format(
         "{} messages; the last 20,000 took {:.1f} s; {} rows are stored\n",
         sent,
         std::chrono::duration<double>{now - std::exchange(lap, now)}.count(),
@@ -139,7 +138,7 @@ inbox::expected<void> send_numbers(const std::string& url,
 
 inbox::expected<void> read_mail(const std::string& url, const mail_load& load,
                                 stopwatch& watch, tally& rows) {
-  const auto clear = fmt::format("TRUNCATE {}", workflow_bench_table);
+  const auto clear = std::format("TRUNCATE {}", workflow_bench_table);
   inbox::service service{inbox::postgres::pool(url)};
   service.serve(
     inbox::standard_queue(
@@ -157,7 +156,7 @@ inbox::expected<void> read_mail(const std::string& url, const mail_load& load,
                           rows);
     return run_all(
       url,
-      {fmt::format("INSERT INTO {0} (queue, partition_key, payload) SELECT "
+      {std::format("INSERT INTO {0} (queue, partition_key, payload) SELECT "
                    "'inbox.signals', n % {1}, "
                    "json_build_object('queue', 'actors', 'key', (n % "
                    "{1})::text, 'topic', 'events', "

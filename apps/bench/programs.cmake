@@ -8,7 +8,7 @@ set_target_properties(bench_load PROPERTIES CXX_EXTENSIONS OFF UNITY_BUILD ON)
 target_include_directories(bench_load SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(bench_load
   PUBLIC inbox::actors inbox::any inbox::mysql inbox::postgres inbox::sqlite
-    MySQLConnector::MySQLConnector Pqxx::pqxx SQLiteCpp fmt::fmt
+    MySQLConnector::MySQLConnector Pqxx::pqxx SQLiteCpp
   PRIVATE $<TARGET_NAME_IF_EXISTS:inbox::warnings>)
 
 inbox_program(bench_actors

@@ -1,8 +1,7 @@
 #include "relay_loop.hpp"
 
 #include <array>
-
-#include <fmt/format.h>
+#include <format>
 
 namespace bench {
 
@@ -17,12 +16,12 @@ inbox::expected<relay_loop> relay_loop::open(const relay_route& route) {
   if (!link)
     return std::unexpected(link.error());
   return link
-    ->prepare("read", fmt::format("SELECT id, payload, partition_key, headers "
+    ->prepare("read", std::format("SELECT id, payload, partition_key, headers "
                                   "FROM {} WHERE id > $1 ORDER BY id LIMIT {}",
                                   outbox_name, records_per_read))
     .and_then([&] {
       return link->prepare(
-        "mark", fmt::format("DELETE FROM {} WHERE id = ANY($1)", outbox_name));
+        "mark", std::format("DELETE FROM {} WHERE id = ANY($1)", outbox_name));
     })
     .and_then([&] { return route.open(route.broker_url); })
     .transform([&](std::unique_ptr<broker_client> broker) {

@@ -1,9 +1,8 @@
 // The outbox relay beside a raw loop on libpq and the broker's own client.
 
+#include <format>
 #include <future>
 #include <thread>
-
-#include <fmt/format.h>
 
 #include "arrivals.hpp"
 #include "inbox/actors/outbox.hpp"
@@ -103,7 +102,7 @@ inbox::expected<void> commit_records(const relay_route& route, arrivals& times,
   auto link = pg_link::open(route.database_url);
   if (!link)
     return std::unexpected(link.error());
-  const auto insert = fmt::format(
+  const auto insert = std::format(
     "INSERT INTO {0} (name, payload) VALUES ('{1}', repeat('x', {2})); "
     "SELECT pg_notify('{0}', '{1}')",
     outbox_name, group_name, record_size);
@@ -146,7 +145,7 @@ inbox::expected<void> latency_by_loop(const relay_route& route, tally& rows) {
   auto listener = pg_link::open(route.database_url);
   if (!loop || !listener)
     return std::unexpected(loop ? listener.error() : loop.error());
-  if (auto listens = listener->run(fmt::format("LISTEN {}", outbox_name));
+  if (auto listens = listener->run(std::format("LISTEN {}", outbox_name));
       !listens)
     return std::unexpected(listens.error());
   auto relayed = std::async(std::launch::async, [&] {

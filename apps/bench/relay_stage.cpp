@@ -1,10 +1,10 @@
 #include "relay_stage.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/migrate.hpp"
 #include "inbox/postgres/pool.hpp"
 #include "postgres_link.hpp"
+
+#include <format>
 
 namespace bench {
 
@@ -26,7 +26,7 @@ public:
   }
 
   inbox::expected<void> clear() override {
-    return run(fmt::format("SET client_min_messages = warning; DROP TABLE IF "
+    return run(std::format("SET client_min_messages = warning; DROP TABLE IF "
                            "EXISTS {}",
                            outbox_name))
       .and_then([this](const auto&) { return route_.open(route_.broker_url); })
@@ -34,7 +34,7 @@ public:
   }
 
   inbox::expected<std::size_t> left() override {
-    return run(fmt::format("SELECT count(*) FROM {}", outbox_name))
+    return run(std::format("SELECT count(*) FROM {}", outbox_name))
       .transform([](const pg_result& counted) {
         return std::stoul(PQgetvalue(counted.get(), 0, 0));
       });
@@ -49,7 +49,7 @@ private:
   [[nodiscard]] inbox::expected<void> insert(std::size_t rows) const {
     if (records_ == backlog::none)
       return {};
-    return run(fmt::format(
+    return run(std::format(
                  "INSERT INTO {} (name, partition_key, payload) SELECT '{}', "
                  "{}, repeat('x', {}) FROM generate_series(1, {}) AS n",
                  outbox_name, group_name,
@@ -57,7 +57,7 @@ private:
                                                    : "'key-' || n % 1000",
                  record_size, rows))
       .and_then([this](const auto&) {
-        return run(fmt::format("VACUUM (ANALYZE) {}", outbox_name));
+        return run(std::format("VACUUM (ANALYZE) {}", outbox_name));
       })
       .transform([](const auto&) {});
   }
@@ -82,7 +82,7 @@ std::shared_ptr<stage> outbox_stage(std::shared_ptr<stage> server,
 }
 
 std::string unique_source() {
-  return fmt::format("bench-{}", inbox::host_now().time_since_epoch().count());
+  return std::format("bench-{}", inbox::host_now().time_since_epoch().count());
 }
 
 } // namespace bench

@@ -1,10 +1,9 @@
 #include "report.hpp"
 
 #include <algorithm>
+#include <format>
 #include <ostream>
 #include <thread>
-
-#include <fmt/core.h>
 
 #include <sys/utsname.h>
 
@@ -22,7 +21,7 @@ void print_facts(std::ostream& to, const std::string& of, const facts& all) {
 /// Empty where rows did not come one after another.
 std::string latencies(const series& s) {
   const auto half = latency(s, 0.5);
-  return half ? fmt::format("  p50 {:.0f} us, p99 {:.0f} us, longest {:.0f} us",
+  return half ? std::format("  p50 {:.0f} us, p99 {:.0f} us, longest {:.0f} us",
                             *half, *latency(s, 0.99), *latency(s, 1))
               : "";
 }
@@ -31,12 +30,12 @@ std::string line(const outcome& o, const series& s) {
   const auto rate = rows_per_second(s);
   const auto server = server_cpu(s, o.rows);
   const auto is_library = &s == &o.subjects.front();
-  return fmt::format(
+  return std::format(
     "  {:<16} {:>4} {:>9.0f} {:>18} {:>8.1f} {:>8} {:>7}{}{}\n", s.subject,
     s.connections, rate.median,
-    fmt::format("{:.0f}-{:.0f}", rate.least, rate.most), client_cpu(s, o.rows),
-    server ? fmt::format("{:.1f}", *server) : "-",
-    is_library ? "" : fmt::format("{:.2f}", ratio(o.subjects.front(), s)),
+    std::format("{:.0f}-{:.0f}", rate.least, rate.most), client_cpu(s, o.rows),
+    server ? std::format("{:.1f}", *server) : "-",
+    is_library ? "" : std::format("{:.2f}", ratio(o.subjects.front(), s)),
     latencies(s), is_exact(s, o.rows) ? "" : "  ROWS LOST OR REPEATED");
 }
 
@@ -69,9 +68,9 @@ void print_table(std::ostream& to, const report& all) {
   print_facts(to, "machine", machine(all.given));
   for (const auto& [name, about] : all.databases)
     print_facts(to, name, about);
-  to << fmt::format("\n  {:<20} {:>4} {:>9} {:>18} {:>8} {:>8} {:>7}\n", "",
+  to << std::format("\n  {:<20} {:>4} {:>9} {:>18} {:>8} {:>8} {:>7}\n", "",
                     "conn", "rows/s", "min-max", "client", "server", "inbox");
-  to << fmt::format("  {:<20} {:>4} {:>9} {:>18} {:>8} {:>8} {:>7}\n", "", "",
+  to << std::format("  {:<20} {:>4} {:>9} {:>18} {:>8} {:>8} {:>7}\n", "", "",
                     "median", "", "us/row", "us/row", "/ it");
   for (const auto& o : all.outcomes) {
     to << o.scenario << ", " << o.rows << " rows\n";

@@ -2,12 +2,12 @@
 // the other side. The script `compare` runs the rounds.
 
 #include <cstdio>
+#include <print>
 #include <random>
 #include <system_error>
 #include <thread>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -221,7 +221,7 @@ public:
     const auto result = play(given, part);
     const nlohmann::json figures{{"delays", result.delays},
                                  {"claims", result.claims}};
-    fmt::print(file_.get(), "{}", figures.dump());
+    std::print(file_.get(), "{}", figures.dump());
     std::_Exit(std::fflush(file_.get()) == 0 ? 0 : 1);
   }
 

@@ -78,8 +78,7 @@ endif()
 # The main job, run by apps/quickstart.
 find_package(OpenSSL)
 find_package(ZLIB)
-find_package(fmt)
-if(INBOX_SQLITE AND OpenSSL_FOUND AND ZLIB_FOUND AND fmt_FOUND)
+if(INBOX_SQLITE AND OpenSSL_FOUND AND ZLIB_FOUND)
   inbox_program(quickstart
     SOURCES
       quickstart.cpp
@@ -89,8 +88,8 @@ if(INBOX_SQLITE AND OpenSSL_FOUND AND ZLIB_FOUND AND fmt_FOUND)
       quickstart/serve.cpp
       quickstart/store.cpp
     LINK inbox::actors inbox::sqlite SQLiteCpp
-         OpenSSL::Crypto ZLIB::ZLIB fmt::fmt)
+         OpenSSL::Crypto ZLIB::ZLIB)
   inbox_in_batches(quickstart)
 else()
-  message(STATUS "inbox: SQLiteCpp, OpenSSL, zlib or fmt is missing; the quickstart is left out")
+  message(STATUS "inbox: SQLiteCpp, OpenSSL or zlib is missing; the quickstart is left out")
 endif()

@@ -113,7 +113,7 @@ add_library(inboxctl_parts STATIC
 target_include_directories(inboxctl_parts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_include_directories(inboxctl_parts SYSTEM PUBLIC "${CLI11_INCLUDE_DIR}")
 target_link_libraries(inboxctl_parts
-  PUBLIC inbox::actors inbox::any inbox::transports fmt::fmt
+  PUBLIC inbox::actors inbox::any inbox::transports
   PRIVATE inbox::warnings)
 if(TARGET inbox::http)
   target_link_libraries(inboxctl_parts PRIVATE inbox::http)

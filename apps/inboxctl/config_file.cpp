@@ -2,9 +2,9 @@
 
 #include <cerrno>
 #include <filesystem>
+#include <format>
 #include <fstream>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "inbox/any/detail/detect_pooler.hpp"
@@ -71,9 +71,9 @@ std::string database_section(const std::string& url,
                              const inbox::any::pool_settings& settings) {
   std::string text = "[database]\n";
   if (is_storable_url(url)) // a JSON string is a TOML string too
-    text += fmt::format("url = {}\n", json_string(url));
+    text += std::format("url = {}\n", json_string(url));
   else
-    text += fmt::format("# The URL is read from the environment, so that no "
+    text += std::format("# The URL is read from the environment, so that no "
                         "password is in this file.\nurl = \"${{{}}}\"\n",
                         url_variable);
   if (!settings.prepared_statements)
@@ -85,7 +85,7 @@ std::string database_section(const std::string& url,
 
 inbox::expected<bool> write_config(const std::string& file,
                                    const std::string& text, bool replace) {
-  const auto draft = fmt::format("{}.{}.tmp", file, getpid());
+  const auto draft = std::format("{}.{}.tmp", file, getpid());
   errno = 0;
   std::ofstream out{draft, std::ios::binary};
   out << text;
@@ -102,7 +102,7 @@ inbox::expected<bool> write_config(const std::string& file,
   if (!error || error == std::errc::file_exists)
     return !error;
   return inbox::refuse(inbox::errc::invalid_config,
-                       fmt::format("{}: cannot be written: {}; choose another "
+                       std::format("{}: cannot be written: {}; choose another "
                                    "place with --config",
                                    file, error.message()));
 }

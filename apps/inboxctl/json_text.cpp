@@ -1,8 +1,7 @@
 #include "json_text.hpp"
 
 #include <cmath>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/utf8.hpp"
@@ -22,7 +21,7 @@ bool is_octets(const value_view& v) {
 }
 
 std::string real_json(double number) {
-  auto text = fmt::format("{}", number);
+  auto text = std::format("{}", number);
   return std::isfinite(number) ? text : json_string(text);
 }
 

@@ -1,8 +1,8 @@
 #include "progress.hpp"
 
 #include <algorithm>
+#include <format>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 namespace inboxctl {
@@ -16,10 +16,10 @@ constexpr int bar_width = 40;
 std::string bar(std::uint64_t done, std::uint64_t total,
                 const std::string& what) {
   if (total == 0)
-    return fmt::format("\r{} {}", done, what);
+    return std::format("\r{} {}", done, what);
   const auto filled = static_cast<int>(bar_width
                                        * std::min(1.0, double(done) / total));
-  return fmt::format("\r[{:#<{}}{:-<{}}] {}/{} {}", "", filled, "",
+  return std::format("\r[{:#<{}}{:-<{}}] {}/{} {}", "", filled, "",
                      bar_width - filled, done, total, what);
 }
 
@@ -49,9 +49,9 @@ void progress::draw(std::uint64_t done) const {
   if (on_terminal_)
     tell_.draw(bar(done, total_, what_));
   else if (total_ == 0)
-    tell_.say(fmt::format("{} {}", done, what_));
+    tell_.say(std::format("{} {}", done, what_));
   else
-    tell_.say(fmt::format("{} of {} {}", done, total_, what_));
+    tell_.say(std::format("{} of {} {}", done, total_, what_));
 }
 
 } // namespace inboxctl

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "inbox/values/utf8.hpp"
 
 #include "octets.hpp"

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "inbox/admin/record_names.hpp"
 #include "inbox/table/outbox_tables.hpp"
@@ -94,13 +93,13 @@ inbox::finding undeclared_outbox_warning(const inbox::record_settings& outbox) {
   const auto table = queue.description.name().qualified();
   const auto keys = table == inbox::standard_outbox_name
                       ? std::string{}
-                      : fmt::format(" with preset = \"standard\", table = {}",
+                      : std::format(" with preset = \"standard\", table = {}",
                                     json_string(table));
   return {.check = "section",
           .how = inbox::finding::level::advice,
           .text = "records wait under this name, which has no section in the "
                   "configuration",
-          .fix = printable(fmt::format(
+          .fix = printable(std::format(
             "add [outbox.{}]{}; set its url unless a C++ service sends them",
             toml_key(queue.name), keys))};
 }
@@ -124,7 +123,7 @@ check_outbox_schema(const workspace& work, inbox::admin& admin,
     .text = printable("records of this name wait in " + table
                       + ", which this section does not read"),
     .fix = printable(
-      fmt::format("set preset = \"standard\" and table = {} in [outbox.{}]",
+      std::format("set preset = \"standard\" and table = {} in [outbox.{}]",
                   json_string(table), toml_key(outbox.name)))};
 }
 

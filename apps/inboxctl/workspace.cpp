@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <format>
 #include <set>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "inbox/any/by_url.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "undeclared_outboxes.hpp"
@@ -62,10 +61,10 @@ auto unknown(const inbox::configuration& config, const std::string& name,
   const auto* section = of == sections::outboxes ? "outbox" : "queue";
   return inbox::refuse(
     errc::unknown_queue,
-    fmt::format(
+    std::format(
       "{}: no {} is called \"{}\"; it has {}", config.file, section, name,
-      known.empty() ? fmt::format("none: add a section [{}.{}]", section, name)
-                    : fmt::format("{}", fmt::join(known, ", "))));
+      known.empty() ? std::format("none: add a section [{}.{}]", section, name)
+                    : inbox::comma_list(known)));
 }
 
 /// Makes each name without a section a queue of the standard table.
@@ -158,7 +157,7 @@ expected<void> pick(workspace& into, const std::vector<std::string>& names,
     return {};
   const auto* section = of == sections::outboxes ? "outbox" : "queue";
   return inbox::refuse(errc::unknown_queue,
-                       fmt::format("{}: describes no {}; add a section "
+                       std::format("{}: describes no {}; add a section "
                                    "[{}.NAME]",
                                    into.config.file, section, section));
 }
@@ -279,7 +278,7 @@ inbox::failure explain(const inbox::failure& why,
   if (inbox::is_standard_table(queue.description))
     message += standard_table_advice(why);
   else if (why.code() == errc::schema && !why.native().empty())
-    message += fmt::format("; make [{}.{}] and the table agree: inboxctl ddl "
+    message += std::format("; make [{}.{}] and the table agree: inboxctl ddl "
                            "prints a matching table",
                            section, queue.name);
   auto line = inbox::failure{why.code(), message}
@@ -314,8 +313,7 @@ void warn_of_unknown_queues(const workspace& work, inbox::admin& admin) {
   if (!stored)
     return; // The command reports what is wrong with the table.
   const auto known = known_queue_names(work, admin, *stored);
-  const auto listed = inbox::to_printable(
-    fmt::format("{}", fmt::join(known, ", ")), 200);
+  const auto listed = inbox::to_printable(inbox::comma_list(known), 200);
   for (const auto& name : work.undeclared_names)
     if (!known.contains(name))
       work.log({.level = inbox::log_level::warning,

@@ -75,7 +75,6 @@ endif()
 if(TARGET inboxctl)
   add_test(NAME inboxctl_sources COMMAND ${CMAKE_COMMAND}
     -DSOURCE=${PROJECT_SOURCE_DIR}
-    -DHEADERS=${PROJECT_BINARY_DIR}/tests/checks/installed_headers
     -P ${CMAKE_CURRENT_SOURCE_DIR}/inboxctl_sources.cmake)
   set_tests_properties(inboxctl_sources PROPERTIES LABELS apps TIMEOUT 60)
 endif()

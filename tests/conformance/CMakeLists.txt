@@ -1,7 +1,6 @@
 # One body for each promise, in each cell of database and form. The last entry
 # prints the matrix of them.
 if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
-  find_package(fmt REQUIRED)
   inbox_suites(conformance
     SOURCES
       advisory_takes_test.cpp
@@ -75,7 +74,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       schema/standard_table_test.cpp
       schema/status_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector
-         SQLiteCpp fmt::fmt
+         SQLiteCpp
     LABELS conformance
     TIMEOUT 600)
   set_tests_properties(${conformance_SUITES} PROPERTIES

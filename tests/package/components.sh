@@ -34,11 +34,10 @@ package() {
     set($1_VERSION $2)" >"prefix/share/$1/$1Config.cmake"
 }
 
-configure 0 -DCMAKE_DISABLE_FIND_PACKAGE_{OpenSSL,fmt}=ON -DCMAKE_PREFIX_PATH=/usr
+configure 0 -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON -DCMAKE_PREFIX_PATH=/usr
 has output "the component http is left out, because it needs OpenSSL, which was not found"
-has output "the component apps is left out, because it needs fmt"
-configure 1 -DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON -DINBOX_APPS=ON
-has output "(on Debian, install libfmt-dev). To build without it, configure with -DINBOX_APPS=OFF"
+configure 1 -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON -DINBOX_HTTP=ON
+has output "(on Debian, install libssl-dev). To build without it, configure with -DINBOX_HTTP=OFF"
 configure 1 -DINBOX_ACTORS=OFF -DINBOX_NODES=ON
 has output "the component nodes needs the component actors"
 

@@ -266,8 +266,7 @@ if(INBOX_REDIS)
     redis/envelope_test.cpp
     redis/outage_test.cpp)
 endif()
-find_package(fmt REQUIRED)
 inbox_suites(unit_brokers
   SOURCES ${broker_tests}
-  LINK inbox::actors ${brokers} fmt::fmt
+  LINK inbox::actors ${brokers}
   LABELS unit)

@@ -4,7 +4,6 @@ project(inbox_bench_beside LANGUAGES CXX)
 
 find_package(inbox REQUIRED
   COMPONENTS actors any mysql nodes postgres sqlite transports)
-find_package(fmt REQUIRED)
 find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
 set(CMAKE_CXX_EXTENSIONS OFF)
 

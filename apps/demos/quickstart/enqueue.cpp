@@ -1,7 +1,6 @@
 #include <filesystem>
 #include <fstream>
-
-#include <fmt/format.h>
+#include <print>
 
 #include "commands.hpp"
 #include "store.hpp"
@@ -61,7 +60,7 @@ void add_regular_files(producer& to, const std::string& folder) {
 
 int enqueue(const std::string& store, const std::string& folder) {
   if (!fs::is_directory(folder)) {
-    fmt::print(stderr, "\"{}\" is no folder; name one with files in it\n",
+    std::print(stderr, "\"{}\" is no folder; name one with files in it\n",
                folder);
     return 2;
   }
@@ -77,11 +76,11 @@ int enqueue(const std::string& store, const std::string& folder) {
   tasks.commit();
   fs::remove(vanishing);
   if (found == 0) {
-    fmt::print(stderr, "\"{}\" holds no regular file; name another folder\n",
+    std::print(stderr, "\"{}\" holds no regular file; name another folder\n",
                folder);
     return 2;
   }
-  fmt::print("  {} tasks for {} of files, and one for a file that is gone by "
+  std::print("  {} tasks for {} of files, and one for a file that is gone by "
              "now\n  one transaction, with a row in files_seen for each\n",
              grouped(found), megabytes(tasks.bytes()));
   return 0;

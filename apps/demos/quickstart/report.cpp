@@ -1,9 +1,10 @@
-#include <fmt/color.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "commands.hpp"
 #include "store.hpp"
+
+#include <format>
+#include <print>
 
 namespace quickstart {
 
@@ -14,14 +15,15 @@ constexpr auto in_work = "SELECT id FROM tasks WHERE locked_until > "
                          "strftime('%Y-%m-%d %H:%M:%f', 'now')";
 
 void heading(std::string_view text) {
-  const auto style = ::isatty(STDOUT_FILENO) != 0 ? fmt::emphasis::bold
-                                                  : fmt::text_style{};
-  fmt::print("\n{}\n", fmt::format(style, "{}", text));
+  if (::isatty(STDOUT_FILENO) != 0)
+    std::print("\n\033[1m{}\033[0m\n", text);
+  else
+    std::print("\n{}\n", text);
 }
 
 void line(std::string_view what, const std::string& value,
           std::string_view remark = {}) {
-  fmt::print("  {:<38}{:>12}{}{}\n", what, value, remark.empty() ? "" : "   ",
+  std::print("  {:<38}{:>12}{}{}\n", what, value, remark.empty() ? "" : "   ",
              remark);
 }
 
@@ -73,7 +75,7 @@ void name_dead_letters(SQLite::Database& store) {
                          "SELECT path, reason, times FROM dead_tasks LEFT JOIN "
                          "failures ON task = id ORDER BY id LIMIT 20"};
   while (dead.executeStep())
-    fmt::print("  {}\n    {}, after {} attempts\n",
+    std::print("  {}\n    {}, after {} attempts\n",
                dead.getColumn(0).getString(), dead.getColumn(1).getString(),
                dead.getColumn(2).getInt());
 }
@@ -90,22 +92,22 @@ void summarize(SQLite::Database& store) {
   heading("Summary");
   line("tasks", grouped(settled));
   line("bytes read", megabytes(bytes),
-       fmt::format(
+       std::format(
            "gzip makes {} of them",
            megabytes(number(store, "SELECT sum(gzip_bytes) FROM digests"))));
-  line("time", fmt::format("{:.1f} s", seconds),
+  line("time", std::format("{:.1f} s", seconds),
        "the wait for the killed process' leases included");
   line("throughput",
-       fmt::format("{:.1f} MB/s", static_cast<double>(bytes) / 1e6 / seconds),
-       fmt::format("{:.0f} tasks/s", static_cast<double>(settled) / seconds));
+       std::format("{:.1f} MB/s", static_cast<double>(bytes) / 1e6 / seconds),
+       std::format("{:.0f} tasks/s", static_cast<double>(settled) / seconds));
   line("in the best second",
-       fmt::format(
+       std::format(
            "{} tasks",
            grouped(number(store, "SELECT max(n) FROM (SELECT count(*) AS n "
                                  "FROM digests GROUP BY cast(done_at AS "
                                  "INTEGER))"))));
   line("attempts", grouped(deliveries),
-       fmt::format("{} more than tasks: failed files, rows held at the kill",
+       std::format("{} more than tasks: failed files, rows held at the kill",
                    grouped(deliveries - settled)));
   line("restarts", grouped(number(store, "SELECT count(*) - 1 FROM runs")));
   const auto again
@@ -113,7 +115,7 @@ void summarize(SQLite::Database& store) {
   line("held at the kill, back by their lease",
        grouped(number(store, "SELECT count(*) FROM in_work_when_killed")),
        again == 0 ? "none of them was finished yet"
-                  : fmt::format("{} ran twice, and have one digest each",
+                  : std::format("{} ran twice, and have one digest each",
                                 again));
 }
 
@@ -123,7 +125,7 @@ void name_slowest(SQLite::Database& store) {
     store, "SELECT seconds, digests.bytes, path FROM digests JOIN files_seen "
            "USING (task) ORDER BY seconds DESC LIMIT 10"};
   while (slow.executeStep())
-    fmt::print("  {:>7.1f} ms {:>10}   {}\n",
+    std::print("  {:>7.1f} ms {:>10}   {}\n",
                slow.getColumn(0).getDouble() * 1000,
                megabytes(slow.getColumn(1).getInt64()),
                slow.getColumn(2).getString());
@@ -133,7 +135,7 @@ void name_slowest(SQLite::Database& store) {
 
 int percent(const std::string& path) {
   auto store = open_store(path);
-  fmt::print("{}\n", number(store, "SELECT 100 * (SELECT count(*) FROM "
+  std::print("{}\n", number(store, "SELECT 100 * (SELECT count(*) FROM "
                                    "settlements) / (SELECT count(*) FROM "
                                    "files_seen)"));
   return 0;
@@ -143,7 +145,7 @@ int killed(const std::string& path) {
   auto store = open_store(path);
   store.exec(std::string{"INSERT OR IGNORE INTO in_work_when_killed "}
              + in_work);
-  fmt::print("{}\n", store.getTotalChanges());
+  std::print("{}\n", store.getTotalChanges());
   return 0;
 }
 

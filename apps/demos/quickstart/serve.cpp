@@ -2,8 +2,8 @@
 #include <cstdlib>
 #include <mutex>
 #include <thread>
+#include <print>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "commands.hpp"
@@ -79,7 +79,7 @@ inbox::handler digesting(const std::string& store) {
       mine.keep(id, d,
                 std::chrono::duration<double>{clock::now() - began}.count());
     } catch (const std::system_error& e) {
-      fmt::print("{}  attempt {} of {} failed: {}: {}\n",
+      std::print("{}  attempt {} of {} failed: {}: {}\n",
                  on_terminal() ? "\n" : "", ctx.attempt(), attempts_at_most,
                  name, e.code().message());
       mine.keep_failure(id, e.code().message());
@@ -124,7 +124,7 @@ private:
     constexpr std::int64_t width = 40;
     const auto filled
       = static_cast<std::size_t>(all_ == 0 ? 0 : done * width / all_);
-    fmt::print("{}  [{:40}] {:>7} of {}{}", on_terminal_ ? "\r" : "",
+    std::print("{}  [{:40}] {:>7} of {}{}", on_terminal_ ? "\r" : "",
                std::string(filled, '#'), grouped(done), grouped(all_),
                on_terminal_ ? "" : "\n");
     std::fflush(stdout);
@@ -139,7 +139,7 @@ private:
 };
 
 int refuse(const inbox::failure& why) {
-  fmt::print(stderr, "\n  {}\n", why.to_string());
+  std::print(stderr, "\n  {}\n", why.to_string());
   return 1;
 }
 
@@ -162,7 +162,7 @@ int serve(const std::string& path) {
   inbox::service_settings quiet;
   quiet.log = [](const inbox::log_entry& e) {
     if (e.level == inbox::log_level::error)
-      fmt::print(stderr, "\n  {}\n", e.text);
+      std::print(stderr, "\n  {}\n", e.text);
   };
   inbox::service service{inbox::sqlite::pool(path, {.size = 3}), quiet};
   service.serve(*tasks, digesting(path));
@@ -175,7 +175,7 @@ int serve(const std::string& path) {
   note_run(store, "UPDATE runs SET ended_at = (julianday('now') - 2440587.5)"
                   " * 86400 WHERE pid = ?");
   if (on_terminal())
-    fmt::print("\n");
+    std::print("\n");
   return stopped ? 0 : refuse(stopped.error());
 }
 

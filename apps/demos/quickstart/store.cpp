@@ -1,8 +1,7 @@
 #include "store.hpp"
 
 #include <cmath>
-
-#include <fmt/format.h>
+#include <format>
 
 namespace quickstart {
 
@@ -75,7 +74,7 @@ std::string grouped(std::int64_t n) {
 }
 
 std::string megabytes(std::int64_t bytes) {
-  return fmt::format("{:.1f} MB", static_cast<double>(bytes) / 1e6);
+  return std::format("{:.1f} MB", static_cast<double>(bytes) / 1e6);
 }
 
 } // namespace quickstart

@@ -1,8 +1,7 @@
 #include "adopt/adopt.hpp"
 
 #include <filesystem>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "inbox/any/by_url.hpp"
 #include "inbox/settings.hpp"
@@ -133,7 +132,7 @@ private:
   expected<void> refuse_existing_file() const {
     return inbox::refuse(
       inbox::errc::invalid_config,
-      fmt::format("{} exists with other settings and was left unchanged; "
+      std::format("{} exists with other settings and was left unchanged; "
                   "choose another file with --config, or replace it with "
                   "--force",
                   file()));

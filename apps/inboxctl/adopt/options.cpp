@@ -1,9 +1,10 @@
 #include "adopt/options.hpp"
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/values/detail/shell_quote.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -70,7 +71,7 @@ inbox::expected<choice> parse_choice(const choice_flag& flag,
   const auto equals = argument.find('=');
   if (equals == argument.npos)
     return inbox::refuse(inbox::errc::invalid_setting,
-                         fmt::format(R"({} takes {}, but "{}" has no "=")",
+                         std::format(R"({} takes {}, but "{}" has no "=")",
                                      flag.name, flag.argument, argument));
   return choice{.what = flag.what,
                 .name = argument.substr(0, equals),
@@ -133,9 +134,9 @@ std::string flag_for(const choice& decision) {
   if (flag.argument.empty())
     return std::string{flag.name};
   if (flag.takes_pair())
-    return fmt::format("{} {}={}", flag.name, decision.name,
+    return std::format("{} {}={}", flag.name, decision.name,
                        shell_word(decision.value));
-  return fmt::format("{}{}{}", flag.name,
+  return std::format("{}{}{}", flag.name,
                      decision.name.starts_with('-') ? '=' : ' ',
                      shell_word(decision.name));
 }

@@ -1,9 +1,9 @@
 #include "adopt/questions.hpp"
 
 #include <charconv>
+#include <format>
 #include <iostream>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "adopt/options.hpp"
@@ -23,8 +23,8 @@ std::string question_text(const adopt::question& asked, bool is_numbered) {
   std::size_t number = 0;
   for (const auto& offered : asked.answers)
     text += wrap_paragraph(
-      fmt::format("  {}{:{}}  ",
-                  is_numbered ? fmt::format("{}) ", ++number) : "",
+      std::format("  {}{:{}}  ",
+                  is_numbered ? std::format("{}) ", ++number) : "",
                   flag_for(offered), width),
       offered.effect);
   return text;
@@ -43,7 +43,7 @@ std::optional<std::string> prompt_for_line(const reporter& tell,
 std::optional<adopt::choice> ask_user(const adopt::question& asked,
                                       const reporter& tell) {
   tell.draw(question_text(asked, true));
-  const auto prompt = fmt::format("Choose 1 to {}, or press Enter to stop: ",
+  const auto prompt = std::format("Choose 1 to {}, or press Enter to stop: ",
                                   asked.answers.size());
   while (const auto line = prompt_for_line(tell, prompt)) {
     std::size_t number = 0;
@@ -107,7 +107,7 @@ inbox::expected<adopt::plan> plan_with_user(adopt::adoption& table,
 void print_questions(const adopt::plan& proposed, const surroundings& with) {
   const auto name = proposed.table.qualified();
   const auto count = proposed.questions.size();
-  with.tell.complain(fmt::format(
+  with.tell.complain(std::format(
     "{}: a guess could run or delete the wrong rows, so nothing was written or "
     "changed. Repeat the command with a flag for {}.",
     name, count == 1 ? "this question" : "each of these questions"));

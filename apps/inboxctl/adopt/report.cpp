@@ -1,8 +1,7 @@
 #include "adopt/report.hpp"
 
+#include <format>
 #include <iostream>
-
-#include <fmt/format.h>
 
 #include "inbox/values/detail/shell_quote.hpp"
 #include "inbox/values/escape.hpp"
@@ -27,14 +26,14 @@ bool awaits_migration(const adoption_report& report) {
 }
 
 std::string roles_text(const inbox::adopt::plan& proposed) {
-  auto text = fmt::format("Roles in {}:\n",
+  auto text = std::format("Roles in {}:\n",
                           escape_controls(proposed.table.qualified()));
   for (const auto& [column, may_be_null, is_new] : proposed.columns) {
-    text += fmt::format("  {:14}{}{}\n", role_label(column),
+    text += std::format("  {:14}{}{}\n", role_label(column),
                         escape_controls(column.name), is_new ? " (new)" : "");
     if (column.role == inbox::column_role::status)
       for (std::size_t at = 0; at < proposed.statuses.size(); ++at)
-        text += fmt::format("    {:12}{}\n", inbox::adopt::state_names[at],
+        text += std::format("    {:12}{}\n", inbox::adopt::state_names[at],
                             escape_controls(proposed.statuses[at]));
   }
   return text;
@@ -46,7 +45,7 @@ std::string migration_text(const adoption_report& report) {
   std::string text = report.applied ? "\nApplied this migration:\n"
                                     : "\nThe table needs this migration:\n";
   for (const auto& step : report.migration)
-    text += fmt::format("  -- {}\n  {}\n", step.reason,
+    text += std::format("  -- {}\n  {}\n", step.reason,
                         escape_controls(step.sql));
   return text;
 }
@@ -54,7 +53,7 @@ std::string migration_text(const adoption_report& report) {
 std::string jobs_text(const adoption_report& report) {
   std::string text = "\n";
   for (const auto& [name, jobs] : report.proposed.queues)
-    text += fmt::format("Queue {}: {}{} {} would run now{}.\n",
+    text += std::format("Queue {}: {}{} {} would run now{}.\n",
                         escape_controls(name),
                         jobs >= inbox::adopt::count_limit ? "at least " : "",
                         jobs, jobs == 1 ? "job" : "jobs",
@@ -66,14 +65,14 @@ std::string file_text(const adoption_report& report, const std::string& file) {
   if (report.file == file_state::unwanted)
     return {};
   if (report.file == file_state::deferred)
-    return fmt::format("Did not write {}: it would run the wrong jobs before "
+    return std::format("Did not write {}: it would run the wrong jobs before "
                        "the migration.\n",
                        escape_controls(file));
-  auto text = fmt::format("{} {}.\n",
+  auto text = std::format("{} {}.\n",
                           report.file == file_state::written ? "Wrote" : "Kept",
                           escape_controls(file));
   if (report.file == file_state::written && !report.url_is_stored)
-    text += fmt::format("It does not hold the URL, which may have a password. "
+    text += std::format("It does not hold the URL, which may have a password. "
                         "Set {} to the URL.\n",
                         url_variable);
   return text;
@@ -89,7 +88,7 @@ std::vector<std::string> next_commands(const adoption_report& report,
                          : "inboxctl --config=" + shell_word(file);
   const auto& queue = report.proposed.queues.front().name;
   return {program + " doctor",
-          fmt::format("{} serve {}{} --exec ./PROGRAM", program,
+          std::format("{} serve {}{} --exec ./PROGRAM", program,
                       queue.starts_with('-') ? "-- " : "", shell_word(queue))};
 }
 
@@ -103,7 +102,7 @@ std::string next_text(const adoption_report& report, const std::string& file) {
                               inbox::adopt::migration_step::kind::update_rows,
                               &inbox::adopt::migration_step::what)
                             > 0;
-    text += fmt::format(
+    text += std::format(
       "Next, {}repeat this command with --apply,\nor run the migration "
       "yourself{}.\n",
       has_update ? "stop the old workers and " : "",
@@ -111,10 +110,10 @@ std::string next_text(const adoption_report& report, const std::string& file) {
                                           : "");
   }
   if (!commands.empty())
-    text += fmt::format("{} with the old workers stopped, run:\n",
+    text += std::format("{} with the old workers stopped, run:\n",
                         awaits_migration(report) ? "Then," : "Next,");
   for (const auto& command : commands)
-    text += fmt::format("  {}\n", command);
+    text += std::format("  {}\n", command);
   return text;
 }
 

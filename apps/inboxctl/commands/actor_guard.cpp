@@ -2,10 +2,10 @@
 
 #include <unistd.h>
 
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/steps/detail/typed_actor.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
@@ -31,7 +31,7 @@ std::string actor_send_command(inbox::admin& admin,
       if (find_typed_actor(admin, queue, actor.key)
           == actor.id) // not moved here
         key = actor.key;
-  return fmt::format("inboxctl actor send -- {} {} {} {}",
+  return std::format("inboxctl actor send -- {} {} {} {}",
                      shell_word(queue.name),
                      key.empty() ? "KEY" : shell_word(key),
                      shell_word(mail.name), shell_word(mail.json));
@@ -50,7 +50,7 @@ void add_yes(CLI::App& command, actor_flags& flags) {
 }
 
 std::string actors_text(std::uint64_t count) {
-  return fmt::format("{} durable actor{}", count, count == 1 ? "" : "s");
+  return std::format("{} durable actor{}", count, count == 1 ? "" : "s");
 }
 
 std::string named_actors_text(inbox::admin& admin,
@@ -60,7 +60,7 @@ std::string named_actors_text(inbox::admin& admin,
   std::string keys;
   for (const auto& [id, actor] :
        read_actors(admin, queue, ids.first(std::min(ids.size(), most_named))))
-    keys += fmt::format("{}\"{}\"", keys.empty() ? "" : ", ",
+    keys += std::format("{}\"{}\"", keys.empty() ? "" : ", ",
                         printable(actor.key));
   return actors_text(ids.size())
          + (keys.empty()
@@ -70,7 +70,7 @@ std::string named_actors_text(inbox::admin& admin,
 
 void report_kept_actors(std::uint64_t count, const reporter& output) {
   if (count > 0)
-    output.say(fmt::format("kept {}; --with-actors includes {}",
+    output.say(std::format("kept {}; --with-actors includes {}",
                            actors_text(count), count == 1 ? "it" : "them"));
 }
 

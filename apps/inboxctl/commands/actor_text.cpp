@@ -1,13 +1,13 @@
 #include "commands/actor_text.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/admin/detail/actor_checks.hpp"
 #include "inbox/values/in_words.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "octets.hpp"
 #include "text_table.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -103,7 +103,7 @@ std::string actor_text(const inbox::actor_details& actor) {
                     {"status", std::string{to_string(actor.status)}},
                     {"unread", std::to_string(actor.unread)}};
   if (const auto& message = actor.hanging)
-    lines[1][1] += fmt::format(" in \"{}\" for {}, on {}", message->name,
+    lines[1][1] += std::format(" in \"{}\" for {}, on {}", message->name,
                                inbox::in_words(message->running_for),
                                message->process);
   if (actor.unread_since)
@@ -130,7 +130,7 @@ std::string actor_reports_text(const std::vector<counted>& queues) {
       continue;
     const auto& report = *queue.actors;
     types.push_back(
-      {queue.queue, fmt::format("{:.1f}", report.messages_per_second),
+      {queue.queue, std::format("{:.1f}", report.messages_per_second),
        std::to_string(report.unread) + (report.is_sampled ? "+" : ""),
        unread_age(report.unread, report.oldest_unread_seconds),
        std::to_string(

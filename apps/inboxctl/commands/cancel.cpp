@@ -1,13 +1,14 @@
 #include <algorithm>
+#include <format>
 #include <iostream>
+#include <ranges>
 #include <set>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
+#include "inbox/values/text/lists.hpp"
 
 #include "commands/actor_guard.hpp"
 #include "commands/actor_keys.hpp"
@@ -144,7 +145,7 @@ cancel_selected(inbox::admin& admin, const inbox::subscription& queue,
     return std::unexpected{actors.error()};
   if (!how.dry_run && !actors->empty())
     if (auto agreed = confirm(
-          fmt::format("Remove the state of {}?",
+          std::format("Remove the state of {}?",
                       named_actors_text(admin, queue, *actors)),
           how.actors, tell);
         !agreed)
@@ -194,12 +195,13 @@ std::string removal_note(const cancel_options& how,
       ids.push_back(id_text(row.id));
   if (ids.empty())
     return {};
-  return fmt::format(
+  return std::format(
     "this {} the state of {}: the next message starts an empty one. Until "
     "then, and until the job is pruned, this undoes it: inboxctl redrive -- {} "
     "{}\n",
     how.dry_run ? "would remove" : "has removed", actors_text(ids.size()),
-    inbox::detail::shell_word(how.queue), fmt::join(ids, " "));
+    inbox::detail::shell_word(how.queue),
+    ids | std::views::join_with(' ') | std::ranges::to<std::string>());
 }
 
 void print_json(const cancel_options& how, const std::vector<row_found>& rows) {
@@ -251,13 +253,13 @@ void print_text(const cancel_options& how, const std::vector<row_found>& rows) {
     else if (how.dry_run && r.state != "unknown")
       std::cout << id << " would be finished at once\n";
     if (const auto unread = r.report.unread_messages; unread > 0)
-      std::cout << fmt::format("{} has {} unread message{}; a cancelled job "
+      std::cout << std::format("{} has {} unread message{}; a cancelled job "
                                "has no successor to handle {}\n",
                                id, unread, unread == 1 ? "" : "s",
                                unread == 1 ? "it" : "them");
   }
   if (sums_up)
-    std::cout << fmt::format("{} {} job{} of {}\n",
+    std::cout << std::format("{} {} job{} of {}\n",
                              how.dry_run ? "would cancel" : "cancelled", total,
                              total == 1 ? "" : "s", how.queue);
   std::cout << removal_note(how, rows);
@@ -271,7 +273,7 @@ bool complain(const std::vector<row_found>& rows, const std::string& state,
     if (r.state == state)
       ids.push_back(id_text(r.id));
   if (!ids.empty())
-    tell.complain(fmt::format("{}: {}", what, fmt::join(ids, ", ")));
+    tell.complain(std::format("{}: {}", what, inbox::comma_list(ids)));
   return !ids.empty();
 }
 
@@ -293,7 +295,7 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   if (const auto gone = std::ranges::count(*rows, "unknown", &row_found::state);
       gone > 0 && how.ids.empty())
     with.tell.say(
-      fmt::format("skipped {} that started or ended after the search", gone));
+      std::format("skipped {} that started or ended after the search", gone));
   bool is_good = how.ids.empty()
                  || !complain(*rows, "unknown",
                               how.queue + " has no such unfinished job",
@@ -323,7 +325,7 @@ expected<exit_code> run(const cancel_options& how, const surroundings& with) {
   is_good &= rejected.empty();
   const auto left = std::ranges::count(*rows, "untouched", &row_found::state);
   if (left > 0)
-    with.tell.complain(fmt::format(
+    with.tell.complain(std::format(
       "interrupted; {} of the {} jobs are unchanged", left, rows->size()));
   return is_good && left == 0 ? exit_code::success : exit_code::failed;
 }

@@ -1,8 +1,7 @@
 #include "commands/counting.hpp"
 
 #include <cmath>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "inbox/values/in_words.hpp"
 
@@ -33,7 +32,7 @@ json attempts_made_json(const inbox::queue_stats& counts) {
 std::string histogram(const inbox::queue_stats& counts) {
   std::string text;
   for (const auto& [attempt, count] : counts.attempts_made)
-    text += fmt::format("{}{}:{}", text.empty() ? "" : " ", attempt, count);
+    text += std::format("{}{}:{}", text.empty() ? "" : " ", attempt, count);
   return text.empty() ? "-" : text;
 }
 

@@ -1,9 +1,9 @@
+#include <format>
 #include <iostream>
 #include <list>
 #include <tuple>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/ingest.hpp"
 #include "commands/outbox_broker.hpp"
@@ -268,7 +268,7 @@ std::string verdict(const findings& found) {
   if (faults == 0)
     return count(finding::level::advice) == 0 ? "healthy"
                                               : "no problems, but warnings";
-  return faults == 1 ? "1 problem" : fmt::format("{} problems", faults);
+  return faults == 1 ? "1 problem" : std::format("{} problems", faults);
 }
 
 /// JSON keeps the names of the enumerators.
@@ -281,14 +281,14 @@ std::string_view label(finding::level level) {
 void print_text(const std::vector<examined>& all,
                 const process_report& processes) {
   for (const auto& e : all) {
-    std::cout << fmt::format(
+    std::cout << std::format(
       "{}{} ({}): {}\n", e.is_outbox ? "outbox " : "", e.queue->name,
       e.queue->description.name().qualified(), verdict(e.found));
     for (const auto& f : e.found) {
-      std::cout << fmt::format("  {:<7}  {:<12}  {}\n", label(f.how), f.check,
+      std::cout << std::format("  {:<7}  {:<12}  {}\n", label(f.how), f.check,
                                f.text);
       if (!f.fix.empty())
-        std::cout << fmt::format("  {:<7}  {:<12}  {}\n", "", "", f.fix);
+        std::cout << std::format("  {:<7}  {:<12}  {}\n", "", "", f.fix);
     }
   }
   processes.print_text();

@@ -1,7 +1,7 @@
 #include <deque>
+#include <format>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/values/json_limit.hpp"
 
@@ -78,8 +78,8 @@ std::string state_after(const inbox::failure& error,
     return "No job was enqueued";
   const auto [first, last] = std::ranges::minmax(lines);
   return first == last
-           ? fmt::format("No job was enqueued; check line {}", first)
-           : fmt::format("No job was enqueued; check lines {} to {}", first,
+           ? std::format("No job was enqueued; check line {}", first)
+           : std::format("No job was enqueued; check lines {} to {}", first,
                          last);
 }
 
@@ -198,7 +198,7 @@ void add_limit_options(CLI::App& to, enqueue_options& how) {
     ->envname("INBOXCTL_MAX_PAYLOAD_SIZE");
   to.add_option(
       "--max-depth", how.max_depth,
-      fmt::format("Nesting limit for --jsonl (default: {})", how.max_depth))
+      std::format("Nesting limit for --jsonl (default: {})", how.max_depth))
     ->type_name("N")
     ->transform(whole_number())
     ->envname("INBOXCTL_MAX_DEPTH");

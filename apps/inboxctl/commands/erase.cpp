@@ -1,9 +1,9 @@
 #include "commands/erase.hpp"
 
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/actor_keys.hpp"
 #include "json_text.hpp"
@@ -26,16 +26,16 @@ constexpr auto erase_example
 std::string erased_text(const erase_arguments& given,
                         const inbox::erase_result& result) {
   auto text = !result.actor_key.empty()
-                ? fmt::format("the actor \"{}\"", result.actor_key)
-              : given.is_by_key ? fmt::format("the key \"{}\"", given.id)
+                ? std::format("the actor \"{}\"", result.actor_key)
+              : given.is_by_key ? std::format("the key \"{}\"", given.id)
                                 : "job " + given.id;
-  text += fmt::format(" of {} (jobs: {}", given.queue, result.jobs);
+  text += std::format(" of {} (jobs: {}", given.queue, result.jobs);
   for (const auto& [name, count] : {std::pair{"unread messages", result.unread},
                                     {"set aside", result.set_aside},
                                     {"replies", result.replies},
                                     {"in inbox.signals", result.routed}})
     if (count > 0)
-      text += fmt::format(", {}: {}", name, count);
+      text += std::format(", {}: {}", name, count);
   return printable(text + ')');
 }
 
@@ -70,7 +70,7 @@ inbox::expected<exit_code> run_erase(const erase_arguments& given,
       && admin->find_by_key(queue, given.id))
     return inbox::refuse(
       inbox::errc::no_such_job,
-      fmt::format("{} has no actor with the key \"{}\", but a job "
+      std::format("{} has no actor with the key \"{}\", but a job "
                   "with that unique key; see inboxctl erase",
                   printable(given.queue), printable(given.id)));
   const auto erase = [&](bool dry_run) {

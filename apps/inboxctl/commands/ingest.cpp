@@ -1,9 +1,9 @@
 #include "commands/ingest.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/transports/by_url.hpp"
 
@@ -49,7 +49,7 @@ pick_ingests(inbox::configuration config,
   const auto name_of = [](const auto& ingest) { return ingest.settings.name; };
   const auto missing = [&config](const std::string& name) {
     return inbox::refuse(inbox::errc::unknown_queue,
-                         fmt::format("{}: has no section [ingest.{}]; see "
+                         std::format("{}: has no section [ingest.{}]; see "
                                      "inboxctl ingest --help",
                                      config.file, name));
   };
@@ -76,7 +76,7 @@ expected<void> add_ingest_to(serving& run, const workspace& work,
         [&](inbox::admin admin) { return with_payload_type(admin, described); })
       .transform([&](inbox::subscription queue) {
         run.service().ingest(from, std::move(queue), ingest.settings);
-        run.announce(fmt::format("copying {} from {} into {}",
+        run.announce(std::format("copying {} from {} into {}",
                                  ingest.source.topic, (*from)->description(),
                                  ingest.queue));
       });
@@ -120,13 +120,13 @@ inbox::findings check_ingests(const workspace& work, const std::string& queue) {
     found.push_back(
       {.check = "ingest",
        .how = reached ? level::fine : level::fault,
-       .text = reached ? fmt::format("{} was found on {}", ingest.source.topic,
+       .text = reached ? std::format("{} was found on {}", ingest.source.topic,
                                      (*from)->description())
                        : reached.error().message(),
        .fix
        = reached
            ? ""
-           : fmt::format(
+           : std::format(
              "check that the broker runs and lets this user read, and from "
              "and topic in [ingest.{}]",
              ingest.settings.name)});

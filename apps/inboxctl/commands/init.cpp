@@ -1,8 +1,8 @@
 #include <filesystem>
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/any/by_url.hpp"
 #include "inbox/migrate.hpp"
@@ -57,7 +57,7 @@ name = {}
 std::string outbox_table_lines(const std::string& table) {
   if (table == inbox::standard_outbox_name)
     return {};
-  return fmt::format("# preset = \"standard\"\n# table = {}\n",
+  return std::format("# preset = \"standard\"\n# table = {}\n",
                      json_string(table));
 }
 
@@ -73,7 +73,7 @@ bool is_configured(const std::string& file, const init_options& options) {
 std::unexpected<inbox::failure> refuse_to_overwrite(const std::string& file) {
   return inbox::refuse(
     inbox::errc::invalid_config,
-    fmt::format("{} exists with other settings and was left unchanged; add a "
+    std::format("{} exists with other settings and was left unchanged; add a "
                 "section [standard_table] to it and run inboxctl migrate, "
                 "choose another file with --config, or replace it with --force",
                 file));
@@ -89,7 +89,7 @@ expected<bool> configure_standard_table(const std::string& file,
                    .connect()
                    .has_value();
   const auto text = database_section(options.url, settings)
-                    + fmt::format(
+                    + std::format(
                       standard_section, json_string(options.name),
                       outbox_table_lines(outbox_beside(options.name)));
   auto written = write_config(file, text, options.force);

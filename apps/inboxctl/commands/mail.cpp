@@ -1,10 +1,10 @@
 #include "commands/mail.hpp"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/actor_keys.hpp"
 #include "commands/mail_list.hpp"
@@ -35,10 +35,10 @@ std::string fate_of(inbox::admin& admin, const inbox::subscription& queue,
   for (const auto& timer : actor.timers)
     if (message.number < 0 && timer.failures > 0
         && timer.message.starts_with("{" + json_string(message.name)))
-      return fmt::format(
+      return std::format(
         "the timer \"{}\" rests until {}, unless the actor sets it again",
         timer.name, inbox::to_rfc3339(timer.due));
-  return fmt::format("set the message \"{}\" aside", message.name);
+  return std::format("set the message \"{}\" aside", message.name);
 }
 
 inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
@@ -62,7 +62,7 @@ inbox::expected<std::string> set_hanging_aside(inbox::admin& admin,
                          {"actor", message.key},
                          {"message", message.name},
                          {"process", message.process}});
-      return printable(fmt::format(
+      return printable(std::format(
                "{}; the actor \"{}\" keeps its state. To free the blocked "
                "worker, restart the process on {}",
                fate_of(admin, queue, message), message.key, message.process))
@@ -77,11 +77,11 @@ exit_code print_resent(const inbox::change_result& result, bool dry_run,
                {"dry_run", dry_run},
                {"error", result.why ? json(result.why->message()) : json()}};
   add_rejected(result.rejected, summary);
-  auto text = fmt::format("{} {} message{} again\n",
+  auto text = std::format("{} {} message{} again\n",
                           dry_run ? "would send" : "sent", result.rows,
                           result.rows == 1 ? "" : "s");
   if (result.why)
-    text += fmt::format("kept {} aside: {}\n", result.kept,
+    text += std::format("kept {} aside: {}\n", result.kept,
                         printable(result.why->message()));
   std::cout << (with.options.json ? document(summary) : text);
   report_rejected(result.rejected, with.tell);
@@ -151,7 +151,7 @@ inbox::expected<inbox::value> find_mail_owner(inbox::admin& admin,
       return inbox::value{message.job};
   return inbox::refuse(
     inbox::errc::invalid_setting,
-    fmt::format("the actor \"{}\" has no message {} that is set aside; "
+    std::format("the actor \"{}\" has no message {} that is set aside; "
                 "inboxctl actor mail lists its messages",
                 printable(*given.id), *number));
 }

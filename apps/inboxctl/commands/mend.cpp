@@ -65,7 +65,9 @@ struct move_line : rows_named {
   actor_flags actors;
 };
 
-constexpr auto moved_actors_note
+constexpr std::format_string<std::string> restored_actors_note
+  = ", which restores {}";
+constexpr std::format_string<std::string> moved_actors_note
   = ", with the state of {}, which no message reaches until it is moved back";
 
 /// Asks before actors leave their queue.
@@ -142,7 +144,7 @@ expected<exit_code> redrive(const redrive_line& line,
          .other = "is not a dead letter of " + line.queue,
          .destination = queue.description.name().qualified(),
          .matches = searches ? std::optional{ids->size()} : std::nullopt,
-         .for_actors = line.to ? moved_actors_note : ", which restores {}"},
+         .for_actors = line.to ? moved_actors_note : restored_actors_note},
         line, work, with);
     });
 }

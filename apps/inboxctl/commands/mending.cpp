@@ -1,14 +1,15 @@
 #include "commands/mending.hpp"
 
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "commands/actor_guard.hpp"
 #include "commands/rejected_rows.hpp"
 #include "progress.hpp"
+
+#include "inbox/values/text/lists.hpp"
 
 namespace inboxctl {
 
@@ -18,18 +19,18 @@ using inbox::expected;
 namespace {
 
 std::string amount(std::uint64_t rows, const row_change& how) {
-  return fmt::format("{} {}{}", rows, how.row, rows == 1 ? "" : "s");
+  return std::format("{} {}{}", rows, how.row, rows == 1 ? "" : "s");
 }
 
 std::string mail_note(const row_change& how, const change_result& done) {
   std::string text;
   if (done.actors > 0)
-    text = fmt::format(fmt::runtime(how.for_actors), actors_text(done.actors));
+    text = std::format(how.for_actors, actors_text(done.actors));
   if (const auto count = done.unread_messages; count > 0)
-    text += fmt::format(", with {} unread message{}", count,
+    text += std::format(", with {} unread message{}", count,
                         count == 1 ? "" : "s");
   if (const auto count = done.messages_set_aside; count > 0)
-    text += fmt::format("; {} {} {}set aside (see inboxctl {}mail)", count,
+    text += std::format("; {} {} {}set aside (see inboxctl {}mail)", count,
                         count == 1 ? "message is" : "messages are",
                         how.deletes ? "still " : "",
                         done.actors > 0 ? "actor " : "");
@@ -40,18 +41,18 @@ void complain_of(const change_result& done, const row_change& how,
                  const reporter& tell) {
   report_kept_actors(done.actors_kept, tell);
   if (!done.lost.empty())
-    tell.say(fmt::format("{} has no column for {}; those values are lost",
-                         how.destination, fmt::join(done.lost, ", ")));
+    tell.say(std::format("{} has no column for {}; those values are lost",
+                         how.destination, inbox::comma_list(done.lost)));
   for (const auto& id : done.missing)
     tell.complain(id_text(id) + " " + how.other);
   for (const auto& id : done.may_fail_again)
-    tell.say(fmt::format("job {} will probably fail again: it has a dead "
+    tell.say(std::format("job {} will probably fail again: it has a dead "
                          "child, a failed step or a "
                          "rejected value. If it does, redrive it with "
                          "--children or --from-step NAME",
                          id_text(id)));
   if (done.why)
-    tell.complain(fmt::format(
+    tell.complain(std::format(
       "{} {}{}: {}", amount(done.kept, how), done.kept == 1 ? "stays" : "stay",
       done.why->native().empty() ? "" : ", rejected by the database",
       done.why->to_string()));
@@ -96,7 +97,7 @@ expected<change_result> change_matches(const row_change& change,
   };
   auto done = change.run(admin, {.dry_run = dry_run, .progress = show});
   if (done && !done->missing.empty()) {
-    output.say(fmt::format("skipped {} that changed after the search",
+    output.say(std::format("skipped {} that changed after the search",
                            amount(done->missing.size(), change)));
     done->missing.clear();
   }
@@ -152,7 +153,7 @@ expected<change_result> change_rows(const row_change& how,
 
 std::string in_words(const row_change& how, const change_result& done,
                      bool dry_run) {
-  return fmt::format("{} {} {}{}\n", dry_run ? "would " + how.would : how.did,
+  return std::format("{} {} {}{}\n", dry_run ? "would " + how.would : how.did,
                      amount(done.rows, how), how.where, mail_note(how, done));
 }
 

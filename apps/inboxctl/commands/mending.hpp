@@ -3,6 +3,8 @@
 #include "json_text.hpp"
 #include "workspace.hpp"
 
+#include <format>
+
 namespace inboxctl {
 
 /// The rows that a line means.
@@ -43,7 +45,7 @@ struct row_change {
   /// The number of jobs that a filter has selected, if there is a filter.
   std::optional<std::size_t> matches{};
   /// Follows the result if it includes actors; {} stands for their number.
-  std::string for_actors = ", with the state of {}";
+  std::format_string<std::string> for_actors = ", with the state of {}";
 };
 
 /// Changes the rows, and tells what it does not change or cannot take along.

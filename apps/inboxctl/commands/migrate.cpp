@@ -1,11 +1,11 @@
 #include "commands/migrate.hpp"
 
+#include <format>
 #include <iostream>
 #include <map>
 #include <set>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/migrate.hpp"
 #include "inbox/statements/schema_source.hpp"
@@ -68,7 +68,7 @@ void report_index(const added_index& index, json& report, std::string& lines) {
     report["indexed_tables"].push_back(index.table);
   else
     report["indexes"].push_back({{"table", index.table}, {"name", index.name}});
-  lines += fmt::format(
+  lines += std::format(
     "added the index {} to {}\n",
     index.name.empty() ? "for fair turns and limits" : index.name, index.table);
 }
@@ -136,7 +136,7 @@ inbox::expected<exit_code> migrate_standard_table(const surroundings& with) {
   if (!config->standard && !has_tables)
     return inbox::refuse(
       inbox::errc::invalid_config,
-      fmt::format("{}: has no section [standard_table]; add one to use the "
+      std::format("{}: has no section [standard_table]; add one to use the "
                   "standard table. For your own tables, see inboxctl ddl",
                   config->file));
   return migrate_tables(*config, *database, with);
@@ -147,16 +147,16 @@ inbox::expected<exit_code> migrate_standard_table(const surroundings& with) {
 std::string migration_line(const std::string& table,
                            const inbox::migration_result& result) {
   if (result.from == 0)
-    return fmt::format("created table {} (version {})\n", table, result.to);
+    return std::format("created table {} (version {})\n", table, result.to);
   if (result.from == result.to)
-    return fmt::format("table {} is up to date (version {})\n", table,
+    return std::format("table {} is up to date (version {})\n", table,
                        result.to);
-  return fmt::format("migrated table {} from version {} to {}\n", table,
+  return std::format("migrated table {} from version {} to {}\n", table,
                      result.from, result.to);
 }
 
 std::string outbox_table_line(const std::string& table) {
-  return fmt::format("outbox table {} is ready\n", table);
+  return std::format("outbox table {} is ready\n", table);
 }
 
 json migration_json(const std::string& table,

@@ -1,9 +1,8 @@
 #include "commands/node_access.hpp"
 
 #include <cstdlib>
+#include <format>
 #include <fstream>
-
-#include <fmt/format.h>
 
 #include "inbox/settings.hpp"
 
@@ -59,7 +58,7 @@ inbox::expected<std::string> check_secret(std::string secret,
   if (secret.empty() || is_too_long)
     return inbox::refuse(
       inbox::errc::invalid_setting,
-      fmt::format("{} must hold a secret of 1 to {} bytes; generate one with "
+      std::format("{} must hold a secret of 1 to {} bytes; generate one with "
                   "`openssl rand -hex 32`",
                   source, max_secret_size));
   return secret;
@@ -128,7 +127,7 @@ open_node_port(const std::string& address, const node_access_options& options,
     return inbox::refuse(port.error().code(),
                          with_option_names(port.error().message()));
   const bool is_ipv6 = here->host.find(':') != std::string::npos;
-  tell.say(fmt::format("worker nodes can join at {}:{}",
+  tell.say(std::format("worker nodes can join at {}:{}",
                        is_ipv6 ? "[" + here->host + "]" : here->host,
                        port->port()));
   return inbox::remote_workers(*port);

@@ -1,8 +1,8 @@
 #include <algorithm>
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/values/utf8.hpp"
 
@@ -140,8 +140,8 @@ void print_json(const named_record& r) {
 void print_text(const named_record& r) {
   const auto told = record_lines({r});
   for (std::size_t at = 0; at < told[0].size(); ++at)
-    std::cout << fmt::format("{:<10}  {}\n", told[0][at], told[1][at]);
-  std::cout << fmt::format("{:<10}  {}\n\n", "headers", cell(r.record.headers));
+    std::cout << std::format("{:<10}  {}\n", told[0][at], told[1][at]);
+  std::cout << std::format("{:<10}  {}\n\n", "headers", cell(r.record.headers));
   std::istringstream lines{octets_of(r.record.payload)};
   for (std::string line; std::getline(lines, line);)
     std::cout << printable(line) << '\n';

@@ -1,9 +1,10 @@
 #include "commands/outbox_broker.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/table/outbox_tables.hpp"
 #include "inbox/transports/by_url.hpp"
+
+#include <format>
+#include <ranges>
 
 namespace inboxctl {
 
@@ -43,7 +44,7 @@ make_outbox_sink(const inbox::record_settings& outbox) {
   return inbox::make_sink(outbox.relay.url, settings)
     .transform_error([&outbox](const inbox::failure& why) {
       return inbox::failure{
-        why.code(), fmt::format("{}: [outbox.{}] {}", outbox.records.where,
+        why.code(), std::format("{}: [outbox.{}] {}", outbox.records.where,
                                 outbox.records.queue.name, why.message())};
     });
 }
@@ -62,9 +63,12 @@ inbox::finding check_outbox_broker(const inbox::record_settings& outbox) {
             .fix = broker_advice(reached.error().code())};
   if (const auto risks = (*sink)->find_risks(known_topics(outbox));
       !risks.empty())
-    return {.check = "broker",
-            .how = level::advice,
-            .text = fmt::format("{}: {}", broker, fmt::join(risks, "; "))};
+    return {
+      .check = "broker",
+      .how = level::advice,
+      .text = std::format("{}: {}", broker,
+                          risks | std::views::join_with(std::string_view{"; "})
+                            | std::ranges::to<std::string>())};
   return {
     .check = "broker", .how = level::fine, .text = broker + " is reachable"};
 }

@@ -1,9 +1,9 @@
 #include "commands/outbox_changes.hpp"
 
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/rejected_rows.hpp"
 #include "json_text.hpp"
@@ -40,7 +40,7 @@ exit_code print_change(const inbox::change_result& done, json result,
   add_rejected(done.rejected, result);
   std::cout << (with.options.json ? document(result) : text);
   for (const auto& id : done.missing)
-    with.tell.complain(fmt::format("no record {} in {}", id_text(id), name));
+    with.tell.complain(std::format("no record {} in {}", id_text(id), name));
   report_rejected(done.rejected, with.tell);
   return done.missing.empty() && !done.why ? exit_code::success
                                            : exit_code::failed;
@@ -57,7 +57,7 @@ expected<exit_code> drop_records(const records_named& which,
                       {{"name", which.name},
                        {"dropped", done->rows},
                        {"not_waiting", not_waiting}},
-                      fmt::format("dropped {} of {}, {} were not waiting\n",
+                      std::format("dropped {} of {}, {} were not waiting\n",
                                   records_in_words(done->rows), which.name,
                                   not_waiting),
                       which.name, with);
@@ -72,7 +72,7 @@ expected<exit_code> resend_records(const records_named& which,
                       {{"name", which.name},
                        {"resent", done->rows},
                        {"missing", done->missing.size()}},
-                      fmt::format("{} of {} due again, {} not found\n",
+                      std::format("{} of {} due again, {} not found\n",
                                   records_in_words(done->rows), which.name,
                                   done->missing.size()),
                       which.name, with);

@@ -1,7 +1,7 @@
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "json_text.hpp"
 #include "who.hpp"
@@ -72,9 +72,9 @@ void print_text(const pause_options& how, const std::vector<steered>& all) {
   const auto* done = how.pauses ? "paused" : "resumed";
   const auto* before = how.pauses ? "is already paused" : "is not paused";
   for (const auto& s : all)
-    std::cout << (!s.changed    ? fmt::format("{} {}\n", s.queue, before)
-                  : how.dry_run ? fmt::format("{} would be {}\n", s.queue, done)
-                                : fmt::format("{} {}\n", done, s.queue));
+    std::cout << (!s.changed    ? std::format("{} {}\n", s.queue, before)
+                  : how.dry_run ? std::format("{} would be {}\n", s.queue, done)
+                                : std::format("{} {}\n", done, s.queue));
 }
 
 expected<exit_code> run(const pause_options& how, const surroundings& with) {

@@ -1,13 +1,12 @@
 #include "commands/process_report.hpp"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
 #include <map>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "inbox/table/served_queues.hpp"
+#include "inbox/values/text/lists.hpp"
 #include "inbox/values/utf8.hpp"
 
 namespace inboxctl {
@@ -24,15 +23,15 @@ std::string process_line(const inbox::process_status& process) {
            : " (cannot start jobs; check its log and its nodes)")
       + (queue.nodes.empty()
            ? ""
-           : fmt::format(" (nodes: {})", fmt::join(queue.nodes, ", "))));
+           : std::format(" (nodes: {})", inbox::comma_list(queue.nodes))));
   for (const auto& schedule : process.schedules)
     parts.push_back("schedule " + schedule);
-  return fmt::format(
+  return std::format(
     "{}, pid {}, version {}, seen {} s ago: {}", process.host, process.pid,
     process.version,
     std::max<std::int64_t>(
       (inbox::host_now() - process.seen_at) / std::chrono::seconds{1}, 0),
-    fmt::join(parts, ", "));
+    inbox::comma_list(parts));
 }
 
 } // namespace
@@ -71,19 +70,19 @@ process_report::process_report(inbox::admin& admin, const workspace& work) {
 
 void process_report::print_text() const {
   for (const auto& error : errors_)
-    std::cout << fmt::format("processes: unknown\n  warning  {}\n"
+    std::cout << std::format("processes: unknown\n  warning  {}\n"
                              "           let the user select, insert, update "
                              "and delete in inbox_processes\n",
                              inbox::to_printable(error, 300));
   if (processes_.empty() && unserved_.empty())
     return;
-  std::cout << fmt::format("processes: {} seen within a minute\n",
+  std::cout << std::format("processes: {} seen within a minute\n",
                            processes_.size());
   for (const auto& process : processes_)
     std::cout << "  ok       "
               << inbox::to_printable(process_line(process), 2000) << '\n';
   for (const auto& [kind, name] : unserved_)
-    std::cout << fmt::format("  warning  no process serves the {} {}\n", kind,
+    std::cout << std::format("  warning  no process serves the {} {}\n", kind,
                              name);
 }
 

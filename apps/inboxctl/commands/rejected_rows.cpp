@@ -1,12 +1,12 @@
 #include "commands/rejected_rows.hpp"
 
 #include <algorithm>
+#include <format>
 #include <map>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "workspace.hpp"
+
+#include "inbox/values/text/lists.hpp"
 
 namespace inboxctl {
 
@@ -19,7 +19,7 @@ void report_rejected(std::span<const inbox::rejected_row> rows,
     by_cause[row.why.message()].push_back(id_text(row.id));
   for (const auto& [cause, ids] : by_cause)
     output.complain(
-      fmt::format("could not change {}: {}", fmt::join(ids, ", "), cause));
+      std::format("could not change {}: {}", inbox::comma_list(ids), cause));
   if (rows.size() > printed.size())
     output.complain("more rows were rejected; --json lists up to 10,000");
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/monitored.hpp"
 #include "commands/relay_checks.hpp"

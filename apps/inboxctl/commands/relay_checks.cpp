@@ -2,8 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "commands/outbox_broker.hpp"
 #include "commands/relaying.hpp"
@@ -20,7 +19,7 @@ namespace {
 
 auto refused_outbox(const record_settings& of, const std::string& why,
                     errc code = errc::invalid_setting) {
-  return inbox::refuse(code, fmt::format("{}: [outbox.{}] {}", of.records.where,
+  return inbox::refuse(code, std::format("{}: [outbox.{}] {}", of.records.where,
                                          of.records.queue.name, why));
 }
 
@@ -33,7 +32,7 @@ expected<void> check_form(const inbox::dialect& speaks,
     return std::unexpected{built.error()};
   return refused_outbox(
     of,
-    fmt::format("relay holds a record while it sends it, and {} has no row "
+    std::format("relay holds a record while it sends it, and {} has no row "
                 "locks; name a locked_until column in [outbox.{}.columns]",
                 speaks.name(), of.records.queue.name),
     errc::unsupported_form);
@@ -60,7 +59,7 @@ expected<void> check_group(const inbox::configuration& config,
     return {};
   return inbox::refuse(
     errc::invalid_setting,
-    fmt::format("{0}: [routes] \"{1}\" becomes the group \"{1}\" of {2}, which "
+    std::format("{0}: [routes] \"{1}\" becomes the group \"{1}\" of {2}, which "
                 "no queue reads; add [queue.{3}], or set group = \"{1}\" in "
                 "[queue.{4}]",
                 config.file, name, table.qualified(), in_heading(name),
@@ -78,14 +77,14 @@ expected<void> check_route(const workspace& work, const record_settings& of) {
                               "cannot lead to a queue; set url or exec");
   if (!to)
     return refused_outbox(
-      of, fmt::format(
+      of, std::format(
             "the records have no destination; set url to a broker or exec to a "
             "program, or add a line \"{}\" = \"QUEUE\" to [routes]",
             name));
   if (of.until_handled && !to->queue.description.has(column_role::headers))
     return refused_outbox(
       of,
-      fmt::format(
+      std::format(
         "the queue \"{}\" has no headers column, so a handler cannot identify "
         "a message's record; name one, or set processed = \"when_sent\"",
         to->queue.name));

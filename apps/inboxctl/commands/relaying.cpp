@@ -1,13 +1,13 @@
 #include "commands/relaying.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/transport/settings.hpp"
 
 #include "commands/new_row.hpp"
 #include "commands/outbox_broker.hpp"
 #include "commands/served_queues.hpp"
 #include "program/handler.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -91,7 +91,7 @@ inbox::outbox_settings relay_settings(const record_settings& of,
 template <class Handler>
 void relaying::serve(const inbox::subscription& queue, Handler by,
                      std::string_view destination) {
-  auto line = fmt::format(
+  auto line = std::format(
     "relaying {} ({}){}{}", queue.name, to_string(queue.description.kind()),
     destination, queue.settings.ordered_by_key ? ", in order by key" : "");
   const auto left = std::make_shared<left_records>();
@@ -182,7 +182,7 @@ void relaying::tell_of_failed() const {
     return; // those who look will see the records
   for (const auto& name : sent_)
     if (const auto count = count_failed(name, *admin); count && *count > 0)
-      tell_.say(fmt::format(
+      tell_.say(std::format(
         "{} of {} still wait{}; inboxctl outbox list shows {}",
         records_in_words(*count), name.of.name, *count == 1 ? "s" : "",
         name.of.description.has(column_role::last_error) ? "why" : "them"));

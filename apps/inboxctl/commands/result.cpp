@@ -1,10 +1,10 @@
 #include "commands/result.hpp"
 
 #include <charconv>
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/actor_keys.hpp"
 #include "commands/job_status.hpp"
@@ -76,12 +76,12 @@ void print_result_text(const std::string& result) {
 std::string describe_result(const inbox::job_result& job,
                             const inbox::value& id,
                             const std::optional<inbox::job_wait>& wait) {
-  auto text = fmt::format("job {} is {}", id_text(id),
+  auto text = std::format("job {} is {}", id_text(id),
                           wait ? wait_text(*wait)
                                : std::string{to_string(job.state)});
   if (const auto& at = job.progress; at && !job.has_ended())
-    text += fmt::format(" ({}{}{})", at->done,
-                        at->total > 0 ? fmt::format(" of {}", at->total) : "",
+    text += std::format(" ({}{}{})", at->done,
+                        at->total > 0 ? std::format(" of {}", at->total) : "",
                         at->message.empty() ? "" : ", " + at->message);
   if (!job.error.empty() && job.state != inbox::result_state::cancelled)
     text += (job.has_ended() ? ": " : "; its last error: ") + job.error;

@@ -1,5 +1,4 @@
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/monitored.hpp"
 #include "commands/new_row.hpp"
@@ -7,6 +6,8 @@
 #include "commands/served_queues.hpp"
 #include "commands/serving.hpp"
 #include "whole_number.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -74,7 +75,7 @@ expected<void> complete_descriptions(const workspace& work,
 
 void add(const served_queue& q, const queue_handler& handler, serving& to) {
   const auto workers = q.queue.settings.workers;
-  auto line = fmt::format("serving {} ({}, {} worker{}{})", q.queue.name,
+  auto line = std::format("serving {} ({}, {} worker{}{})", q.queue.name,
                           to_string(q.queue.description.kind()), workers,
                           workers == 1 ? "" : "s",
                           q.long_running ? ", long-running" : "");
@@ -107,7 +108,7 @@ expected<void> serve_on_nodes(const std::vector<served_queue>& queues,
     .transform([&](const inbox::remote_workers& nodes) {
       for (const auto& q : queues)
         run.add(q.queue, nodes,
-                fmt::format("serving {} ({}, on worker nodes)", q.queue.name,
+                std::format("serving {} ({}, on worker nodes)", q.queue.name,
                             to_string(q.queue.description.kind())));
     });
 }

@@ -1,8 +1,8 @@
 #include "commands/serving.hpp"
 
-#include <fmt/format.h>
-
 #include "program/orphans.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -23,7 +23,7 @@ std::uint64_t ended(const inbox::queue_snapshot& q) {
 }
 
 std::string summary(const inbox::queue_snapshot& q) {
-  return fmt::format("{}: {} acked, {} retried, {} snoozed, {} dropped, {} "
+  return std::format("{}: {} acked, {} retried, {} snoozed, {} dropped, {} "
                      "dead-lettered, {} running",
                      q.name, q.acked, q.retried, q.snoozed, q.dropped,
                      q.dead_lettered, q.in_work);

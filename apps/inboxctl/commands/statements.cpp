@@ -1,7 +1,7 @@
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "inbox/statements/key_turn.hpp"
 
@@ -26,7 +26,7 @@ struct shown {
 
 std::string claim_title(std::uint32_t limit) {
   return limit == 0 ? "claim"
-                    : fmt::format("claim, at most {} row{}", limit,
+                    : std::format("claim, at most {} row{}", limit,
                                   limit == 1 ? "" : "s");
 }
 
@@ -104,13 +104,13 @@ std::string explained(const inbox::placeholder& p, const inbox::table& t) {
 
 void print_text(const inbox::statement_set& set, const inbox::dialect& speaks) {
   const auto& t = set.description();
-  std::cout << fmt::format("-- queue {}: table {}, {} form, {}\n",
+  std::cout << std::format("-- queue {}: table {}, {} form, {}\n",
                            set.of().name, t.name().qualified(),
                            to_string(t.kind()), speaks.name());
   for (const auto& s : all_statements(set)) {
     std::cout << "\n-- " << s.title << '\n' << s.text.text << ";\n";
     for (std::size_t n = 0; n < s.text.params.size(); ++n)
-      std::cout << fmt::format("--   {} {}: {}\n", n + 1,
+      std::cout << std::format("--   {} {}: {}\n", n + 1,
                                speaks.placeholder(n + 1),
                                explained(s.text.params[n], t));
   }

@@ -1,12 +1,12 @@
 #include "step_list.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/values/utf8.hpp"
 
 #include "commands/result.hpp"
 #include "octets.hpp"
 #include "text_table.hpp"
+
+#include <format>
 
 namespace inboxctl {
 
@@ -25,7 +25,7 @@ inbox::value time_or_null(std::optional<inbox::time_point> time) {
 std::string child_counts_text(const inbox::step_summary& step) {
   std::string text;
   for (const auto& [state, count] : step.children_by_state)
-    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count,
+    text += std::format("{}{} {}", text.empty() ? "" : ", ", count,
                         to_string(state));
   return text.empty() ? "no children" : text;
 }
@@ -66,10 +66,10 @@ std::string children_text(const inbox::step_summary& step) {
                      inbox::to_printable(child.result.value_or(child.error),
                                          longest_step_value)});
   const auto more = step.child_count - printed;
-  return fmt::format(
+  return std::format(
     "\nchildren of {}:\n{}{}", printable(step.name), aligned(lines),
     more > 0
-      ? fmt::format("and {} more; inboxctl result --children lists all\n", more)
+      ? std::format("and {} more; inboxctl result --children lists all\n", more)
       : "");
 }
 

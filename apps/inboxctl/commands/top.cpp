@@ -1,12 +1,12 @@
 #include <atomic>
 #include <csignal>
 #include <cstdio>
+#include <format>
 #include <iostream>
 #include <sstream>
 #include <thread>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "commands/actor_text.hpp"
@@ -142,7 +142,7 @@ paces paces_of(const look& now, const look& before, const workspace& work) {
 }
 
 std::string shown(const std::optional<double>& number) {
-  return number ? fmt::format("{:.1f}", *number) : "-";
+  return number ? std::format("{:.1f}", *number) : "-";
 }
 
 std::string table_of(const look& now, const paces& all) {

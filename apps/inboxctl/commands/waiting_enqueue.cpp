@@ -1,10 +1,10 @@
 #include "commands/waiting_enqueue.hpp"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
-#include <fmt/format.h>
 
 #include "commands/actor_guard.hpp"
 #include "commands/new_row.hpp"
@@ -34,12 +34,12 @@ expected<void> check_waiting(const waiting_options& options,
                              std::uint64_t count) {
   if (!options.then_queue && count != 1)
     return inbox::refuse(inbox::errc::invalid_setting,
-                         fmt::format("--wait takes one job, and the input has "
+                         std::format("--wait takes one job, and the input has "
                                      "{}; use --then to wait for many",
                                      count));
   if (count > inbox::max_children)
     return inbox::refuse(inbox::errc::invalid_setting,
-                         fmt::format("--then takes up to {} jobs, and the "
+                         std::format("--then takes up to {} jobs, and the "
                                      "input has {}; no job was enqueued",
                                      inbox::max_children, count));
   if (options.result.waits
@@ -92,7 +92,7 @@ void print_then_job(const given_jobs& jobs, const std::string& then_queue,
        {"count", jobs.count},
        {"then", {{"queue", then_queue}, {"id", id_json(id)}}}});
   else
-    std::cout << fmt::format("enqueued {} {} in {}, followed by id {} in {}\n",
+    std::cout << std::format("enqueued {} {} in {}, followed by id {} in {}\n",
                              jobs.count, jobs.count == 1 ? "job" : "jobs",
                              printable(jobs.queue), printable(id_text(id)),
                              printable(then_queue));

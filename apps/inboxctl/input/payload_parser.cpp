@@ -1,8 +1,8 @@
 #include "input/payload_parser.hpp"
 
 #include <algorithm>
+#include <format>
 
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/detail/json_depth.hpp"
@@ -35,7 +35,7 @@ std::string json_error(std::string_view text, std::size_t indent) {
   } catch (const nlohmann::json::parse_error& error) {
     if (error.byte > text.size())
       return "the value is incomplete";
-    return fmt::format("syntax error at byte {}", indent + error.byte);
+    return std::format("syntax error at byte {}", indent + error.byte);
   } catch (const nlohmann::json::out_of_range&) {
     return "a number is out of range";
   }
@@ -47,18 +47,18 @@ expected<void> check_json_line(std::string_view text, std::uint64_t line,
   if (inbox::detail::is_json_too_deep(text))
     return inbox::refuse(
       errc::too_large,
-      inbox::detail::too_deep_message(fmt::format("line {}", line))
+      inbox::detail::too_deep_message(std::format("line {}", line))
         + "; raise the limit with --max-depth");
   // The JSON parser takes a NUL for the end of its input.
   if (text.find('\0') == std::string_view::npos && nlohmann::json::accept(text))
     return {};
   if (!inbox::is_utf8(text))
     return inbox::refuse(errc::undecodable,
-                         fmt::format("line {} is not valid UTF-8 or UTF-16; "
+                         std::format("line {} is not valid UTF-8 or UTF-16; "
                                      "save the input as UTF-8",
                                      line));
   return inbox::refuse(errc::undecodable,
-                       fmt::format("line {} is not valid JSON ({}); write one "
+                       std::format("line {} is not valid JSON ({}); write one "
                                    "complete JSON value per line",
                                    line, json_error(text, indent)));
 }
@@ -115,11 +115,11 @@ expected<void> payload_parser::end_payload() {
 
 inbox::failure payload_parser::too_large() const {
   return {errc::too_large,
-          fmt::format("{} is larger than the limit of {}; raise the limit with "
+          std::format("{} is larger than the limit of {}; raise the limit with "
                       "--max-payload-size",
                       format_ == input_format::whole
                         ? "the payload"
-                        : fmt::format("line {}", line_),
+                        : std::format("line {}", line_),
                       size_text(max_size_))};
 }
 

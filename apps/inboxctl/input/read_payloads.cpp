@@ -2,10 +2,10 @@
 
 #include <cerrno>
 #include <cstring>
+#include <format>
 #include <vector>
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <poll.h>
 
 #include "octets.hpp"
@@ -88,7 +88,7 @@ expected<spool> spool_payloads(const payload_source& source,
   } catch (const std::bad_alloc&) {
     return inbox::refuse(
       errc::too_large,
-      fmt::format("memory ran out before a payload reached the limit of {} "
+      std::format("memory ran out before a payload reached the limit of {} "
                   "(--max-payload-size); use smaller payloads or more memory",
                   size_text(source.max_size)));
   }

@@ -3,8 +3,8 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+#include <format>
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 namespace inboxctl {
@@ -40,7 +40,7 @@ std::FILE* open_unnamed_file() {
 auto spool_error() {
   const std::string reason = std::strerror(errno);
   return inbox::refuse(inbox::errc::full,
-                       fmt::format("the temporary file in {} failed ({}); set "
+                       std::format("the temporary file in {} failed ({}); set "
                                    "TMPDIR to a directory with more space",
                                    temporary_directory(), reason));
 }

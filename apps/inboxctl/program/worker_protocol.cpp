@@ -1,8 +1,7 @@
 #include "program/worker_protocol.hpp"
 
 #include <algorithm>
-
-#include <fmt/format.h>
+#include <format>
 
 #include "inbox/values/detail/json_depth.hpp"
 #include "inbox/values/utf8.hpp"
@@ -25,7 +24,7 @@ constexpr std::size_t max_sample_size = 200;
 std::string optional_member(const char* name, const inbox::value_view& value) {
   return value.is_null()
            ? std::string{}
-           : fmt::format("\"{}\":{},", name, json_string(id_text(value)));
+           : std::format("\"{}\":{},", name, json_string(id_text(value)));
 }
 
 std::string_view cancel_word(inbox::stop_reason why) {
@@ -121,7 +120,7 @@ inbox::expected<std::string> job_line(call_id call,
     std::ranges::replace(item, '\n', ' ');
     std::ranges::replace(item, '\r', ' ');
     const auto& lock = job.lock_key();
-    return escape_line_ends(fmt::format(
+    return escape_line_ends(std::format(
       "{{\"call\":{},\"queue\":{},{}{}{}{}\n", call, json_string(job.of().name),
       optional_member("group", job.group()),
       optional_member("key", job.partition_key()),
@@ -131,13 +130,13 @@ inbox::expected<std::string> job_line(call_id call,
 }
 
 std::string cancel_line(call_id call, inbox::stop_reason why) {
-  return fmt::format("{{\"call\":{},\"cancel\":\"{}\"}}\n", call,
+  return std::format("{{\"call\":{},\"cancel\":\"{}\"}}\n", call,
                      cancel_word(why));
 }
 
 inbox::failure invalid_line(std::string_view line, std::string_view problem) {
   return {inbox::errc::handler_failed,
-          fmt::format("the program wrote an invalid line ({}): {}", problem,
+          std::format("the program wrote an invalid line ({}): {}", problem,
                       safe_text(std::string{line.substr(0, max_reason_size)},
                                 max_sample_size))};
 }

@@ -1,9 +1,8 @@
 #include "program/worker_supervisor.hpp"
 
 #include <algorithm>
+#include <format>
 #include <thread>
-
-#include <fmt/format.h>
 
 #include "inbox/table/policy.hpp"
 #include "inbox/values/in_words.hpp"
@@ -167,7 +166,7 @@ std::optional<process_loss> worker_supervisor::check_deadlines(instant now) {
   if (process_->has_closed_pipe())
     return process_loss{
       .reason = "the program closed its standard input or output"};
-  return process_loss{.reason = fmt::format("the program was silent for {}; {}",
+  return process_loss{.reason = std::format("the program was silent for {}; {}",
                                             inbox::in_words(start_timeout),
                                             ready_advice)};
 }
@@ -177,7 +176,7 @@ void worker_supervisor::end_process(std::optional<process_loss> killed_for) {
   const auto end = process->finish();
   const auto loss = killed_for ? std::move(*killed_for) : loss_by_exit(end);
   if (!process->start_error().empty())
-    return on_failed_start(fmt::format("cannot start {}: {}",
+    return on_failed_start(std::format("cannot start {}: {}",
                                        settings_.executable.file,
                                        process->start_error()));
   if (!std::exchange(is_ready_, false))
@@ -188,7 +187,7 @@ void worker_supervisor::end_process(std::optional<process_loss> killed_for) {
      .text = loss.reason,
      .fields = {{"queue", settings_.queue},
                 {"in_flight", std::to_string(jobs_.in_flight())},
-                {"restart_in", fmt::format("{}ms", delay.count())}}});
+                {"restart_in", std::format("{}ms", delay.count())}}});
   jobs_.on_loss(loss);
 }
 

@@ -2,12 +2,12 @@
 #define CAF_SUITE conformance_claim_order
 #include "inbox/test/standard_stand.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/statements/bindings.hpp"
 #include "inbox/statements/claim_start.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/table/outbox_tables.hpp"
+
+#include <format>
 
 using namespace inbox;
 using namespace inbox::test;
@@ -93,7 +93,7 @@ value key_named(const char* name) {
 void add_copies(stand& place, const subscription& queue,
                 const std::string& columns, const std::string& values) {
   const auto& jobs = queue.description;
-  place.db().run(fmt::format(
+  place.db().run(std::format(
     "INSERT INTO {} ({}, {}, {}) WITH n AS (SELECT 1 UNION SELECT 2 UNION "
     "SELECT 3 UNION SELECT 4) "
     "SELECT '{}', 'x', {} FROM n a, n b, n c, n d, n e, n f",

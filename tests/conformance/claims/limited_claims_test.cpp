@@ -3,9 +3,9 @@
 #include "inbox/test/standard_stand.hpp"
 #include "observed_database.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/sqlite/transaction.hpp"
+
+#include <format>
 
 using namespace inbox;
 using namespace inbox::test;
@@ -14,7 +14,7 @@ namespace {
 
 /// Adds jobs whose key, payload and priority are expressions of `i`.
 void add_numbered(standard_stand& s, int count, std::string_view values) {
-  s.db().run(fmt::format(
+  s.db().run(std::format(
     "INSERT INTO inbox_jobs (queue, partition_key, payload, priority) WITH "
     "RECURSIVE n(j) AS (SELECT 0 UNION ALL SELECT j + 1 FROM n WHERE j < 149) "
     "SELECT 'q', {} FROM (SELECT a.j * 150 + b.j AS i FROM n AS a, n AS b) AS "

@@ -4,13 +4,13 @@
 #include "observed_database.hpp"
 #include "ordered_stand.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/actors/queue/claim_surveyor.hpp"
 #include "inbox/migrate.hpp"
 #include "inbox/statements/claim_start.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/table/outbox_tables.hpp"
+
+#include <format>
 
 using namespace inbox;
 using namespace inbox::test;
@@ -61,7 +61,7 @@ public:
   /// An INSERT of jobs whose values are expressions of `i`, from 1 to `count`.
   [[nodiscard]] std::string insert(int count, std::string_view columns,
                                    std::string_view values) const {
-    return fmt::format(
+    return std::format(
       "INSERT INTO {} ({}, {}) WITH RECURSIVE n(j) AS (SELECT 0 UNION ALL "
       "SELECT j + 1 FROM n WHERE j < 149) SELECT 'q', {} FROM (SELECT a.j * 150"
       " + b.j + 1 AS i FROM n AS a, n AS b) AS n WHERE i <= {}",
@@ -72,7 +72,7 @@ public:
                                        time_point due = host_now()) const {
     return insert(
       1, "payload, partition_key, run_at",
-      fmt::format("'{}', {}, {}", payload, key, place_.db().instant(due)));
+      std::format("'{}', {}, {}", payload, key, place_.db().instant(due)));
   }
 
   template <class Condition>

@@ -2,9 +2,8 @@
 #define CAF_SUITE conformance_new_work
 #include "inbox/test/conformance.hpp"
 
+#include <format>
 #include <future>
-
-#include <fmt/format.h>
 
 #include "inbox/admin/admin.hpp"
 #include "inbox/statements/added_signal.hpp"
@@ -70,7 +69,7 @@ void limit_connections(stand& place, int limit) {
     place.db().run("CREATE ROLE " + user + " LOGIN PASSWORD 'limited'");
     for (const auto* what :
          {"SCHEMA", "ALL TABLES IN SCHEMA", "ALL SEQUENCES IN SCHEMA"})
-      place.db().run(fmt::format("GRANT ALL ON {0} {1} TO {1}", what, user));
+      place.db().run(std::format("GRANT ALL ON {0} {1} TO {1}", what, user));
     place.other_url = place.over_tcp(0, user + ":limited");
   }
   place.db().run("ALTER ROLE " + user + " CONNECTION LIMIT "

@@ -2,10 +2,9 @@
 #pragma once
 
 #include <atomic>
+#include <format>
 #include <future>
 #include <sstream>
-
-#include <fmt/format.h>
 
 #include "inbox/test/standard_stand.hpp"
 #include "inbox/workflow.hpp"
@@ -211,7 +210,7 @@ private:
 
   /// Lets the expiry come before the last service, whose clock is ahead.
   void backdate_deadline() {
-    stand_.db().run(fmt::format(
+    stand_.db().run(std::format(
       R"(UPDATE {} SET {} = '{{"{}": "2020-01-01T00:00:00Z"}}' WHERE id = {})",
       stand_.job_table, stand_.is_lease() ? "headers" : "meta", expiry_header,
       id_text(ids_[expiry])));
@@ -259,7 +258,7 @@ private:
     for (const std::string why :
          {"cancelled", "expired", "replaced", "dropped"})
       if (count(
-            fmt::format("{} AND last_error LIKE '{}%'{}", job, why,
+            std::format("{} AND last_error LIKE '{}%'{}", job, why,
                         stand_.is_lease() ? " AND status = 'discarded'" : ""))
           == 1)
         return why == "cancelled" && clean_ups_ == 1 ? "cleaned up" : why;
@@ -273,13 +272,13 @@ private:
     for (const auto& run : last_runs_.of(*id.view().as_integer()))
       runs += run.payload == "newer" && run.attempt == 1
                 ? "renewed"
-                : fmt::format("run {}", run.attempt);
+                : std::format("run {}", run.attempt);
     const auto end = end_of(id);
     return runs.empty() || end != "done" ? runs + end : runs;
   }
 
   std::string label(std::size_t column) const {
-    return fmt::format("{}, {}, {}: ", to_string(stand_.where()), row_.script,
+    return std::format("{}, {}, {}: ", to_string(stand_.where()), row_.script,
                        event_names[column]);
   }
 

@@ -1,9 +1,9 @@
 #define CAF_SUITE send_models
 #include "inbox/test/unit.hpp"
 
-#include <fmt/format.h>
-
 #include "model_relay.hpp"
+
+#include <format>
 
 using namespace inbox;
 using namespace inbox::test;
@@ -22,7 +22,7 @@ void check_scenario(const char* name, std::vector<destination_phase> phases,
     const auto metrics = simulate(scenario, seed);
     const bool is_good = metrics.deliveries <= 1.5
                          && metrics.utilization >= 0.5;
-    const auto report = fmt::format(
+    const auto report = std::format(
       "{}, seed {}: {:.2f} deliveries, {:.2f} of the capacity", name, seed,
       metrics.deliveries, metrics.utilization);
     CAF_CHECK_EQUAL(is_good ? std::string{} : report, "");
@@ -139,7 +139,7 @@ CAF_TEST(the relay adapts to refusals that do not depend on the load) {
 CAF_TEST(an unlucky start does not throttle a fast destination) {
   for (const auto delay : {0.02, 0.3, 1.0})
     for (unsigned seed = 1; seed <= 120; ++seed) {
-      const auto report = fmt::format("seed {}, delay {}", seed, delay);
+      const auto report = std::format("seed {}, delay {}", seed, delay);
       CAF_CHECK_EQUAL(gets_up_to_speed(seed, delay) ? std::string{} : report,
                       "");
     }

@@ -1,10 +1,10 @@
 #define CAF_SUITE send_window
 #include "inbox/test/unit.hpp"
 
-#include <fmt/format.h>
-
 #include "inbox/actors/outbox/send_policy.hpp"
 #include "model_mix.hpp"
+
+#include <format>
 
 using namespace inbox;
 using inbox::actors::send_policy;
@@ -69,7 +69,7 @@ std::string missed_bounds(const inbox::test::send_scenario& scenario,
   const auto metrics = simulate(scenario, seed);
   if (metrics.deliveries <= 1.5 && metrics.utilization >= 0.5)
     return {};
-  return fmt::format("seed {}: {:.2f} deliveries, {:.2f} of the capacity", seed,
+  return std::format("seed {}: {:.2f} deliveries, {:.2f} of the capacity", seed,
                      metrics.deliveries, metrics.utilization);
 }
 
