@@ -33,15 +33,11 @@ set(INBOX_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them")
 inbox_find_dependencies()
 include(InboxHelpers)
 
-# Our own sources include "inbox/json.hpp" only where they need it.
-add_compile_definitions(INBOX_EXPLICIT_INCLUDES)
-
 add_subdirectory(libinbox)
 add_subdirectory(dialects)
 if(INBOX_ACTORS)
   add_subdirectory(actors)
 endif()
-add_subdirectory(libinbox/compat)
 if(INBOX_APPS)
   add_subdirectory(apps)
 endif()

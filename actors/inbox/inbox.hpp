@@ -4,11 +4,6 @@
 // by structs, handlers, and the service that runs them. JSON: "inbox/json.hpp".
 // Typed jobs in the standard table: "inbox/DATABASE/jobs.hpp".
 
-#ifndef INBOX_EXPLICIT_INCLUDES
-/// Keeps "inbox/actors/service.hpp" from including "inbox/json.hpp".
-#define INBOX_EXPLICIT_INCLUDES
-#endif
-
 #include "inbox/actors/outbox.hpp"
 #include "inbox/actors/service.hpp"
 #include "inbox/describe.hpp"

@@ -46,7 +46,7 @@ endif()
 include(type_ids.cmake)
 
 get_property(components GLOBAL PROPERTY INBOX_COMPONENTS)
-get_property(installed GLOBAL PROPERTY INBOX_COMPAT_HEADERS)
+set(installed "")
 foreach(component IN LISTS components)
   get_target_property(headers inbox_${component} HEADER_SET)
   list(APPEND installed ${headers})

@@ -9,7 +9,7 @@ set(core_foreign "${std_header}|^nlohmann/json|^boost/pfr")
 set(core_libraries "${core_foreign}|^toml\\+\\+/|^date/p?tz\\.h$")
 set(posix "^(sys|linux|netinet|arpa)/|^(unistd|fcntl|poll|pthread|signal|spawn|time|errno|dlfcn|netdb|stdlib)\\.h$")
 
-# Installed headers that hold only data, and keep their released paths.
+# Installed headers that hold only data.
 set(plain_data "^inbox/(workflow/(child|job_signal|step_record)|admin/(actors|mail|migration_result|process_status|record_counts|results|snapshot_holder)|checks/redrive)\\.hpp$")
 
 # layer(folder; our segments beside the layer's own; foreign headers)
@@ -39,7 +39,7 @@ function(layer folder ours foreign)
         elseif(parts AND included MATCHES "^inbox/actors/([a-z]+/|body\\.hpp)")
           set(segment "${CMAKE_MATCH_1}")
         endif()
-        if(NOT segment IN_LIST ours OR (forwarding AND included MATCHES "${forwarding}"))
+        if(NOT segment IN_LIST ours)
           list(APPEND failures "${file}: ${line}")
         endif()
       elseif(NOT included MATCHES "${foreign}")
@@ -96,9 +96,7 @@ layer(dialects/inbox/any "${core};sql;postgres;mysql;sqlite;any" "${core_foreign
   optional)
 set(engine_foreign "${core_foreign}|${posix}|^(caf|openssl)/|^cxxabi\\.h$")
 layer(actors/inbox "${core};actors;testing;monitor" "${engine_foreign}|^httplib\\.h$")
-# The engine includes neither monitor/ nor httplib, also not through the
-# released include paths that forward to monitor/.
-set(forwarding "inbox/actors/(metrics|monitor|ui)\\.hpp$")
+# The engine includes neither monitor/ nor httplib.
 layer(actors/inbox/actors "${core};actors" "${engine_foreign}")
 layer(actors/inbox/testing "${core};actors;testing" "${engine_foreign}")
 

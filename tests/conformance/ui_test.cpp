@@ -5,7 +5,7 @@
 #include <httplib.h>
 #include <nlohmann/json.hpp>
 
-#include "inbox/actors/ui.hpp"
+#include "inbox/monitor/ui.hpp"
 #include "inbox/test/server.hpp"
 #include "inbox/test/stand.hpp"
 

@@ -116,11 +116,9 @@ struct order_batch;
 struct poll;
 struct pool_tick;
 struct progress_report;
-struct prune_records;
 struct read_controls;
 struct recall;
 struct record_checked;
-struct record_message;
 struct release_record;
 struct repaid;
 struct reply_batch;
@@ -212,16 +210,15 @@ using service_messages = message_list<
   serve_by, served_rows, session_news, session_opened, session_over, settle_now,
   settled_rows, supervise, tick, trip_done, wake, want, withdraw, work,
   worker_free, publish_message, publish_result, check_record, check_schedules,
-  close_outbox, controls_read, mark_records, marks_written, prune_records,
-  read_controls, record_checked, record_message, release_record, resend_later,
+  close_outbox, controls_read, mark_records, marks_written, close_writer,
+  read_controls, record_checked, call_later, release_record, resend_later,
   resend_step_ended, schedule_ran, set_paused, watcher_call, shared_poll_ended,
   stop_work, await_result, result_reply, signal_workflow, signal_reply,
   // these cross nodes
   caf_errc, job_info, progress_report, job_options, enqueued_job,
   std::vector<enqueued_job>,
   // none of these leaves its process
-  limits_changed, surveyed, submit_write, write_ended, close_writer,
-  call_later>;
+  limits_changed, surveyed, submit_write, write_ended>;
 
 /// A message that never leaves its process carries `using local = void;`.
 template <class T>

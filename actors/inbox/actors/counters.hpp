@@ -56,8 +56,6 @@ struct queue_snapshot {
   /// @}
   time_histogram waits{}; ///< from a row's due time to its handler's call
   time_histogram runs{};  ///< of the handlers' calls
-  /// A copy of `released`. @deprecated Use `released`.
-  std::uint64_t given_back = 0;
   /// Jobs that were discarded because they did not start in time.
   std::uint64_t expired = 0;
   /// Why the queue has no handler actor and claims nothing; otherwise empty.
@@ -134,7 +132,7 @@ inline constexpr std::array queue_figures{
 };
 static_assert(sizeof(queue_snapshot)
                 == 2 * sizeof(std::string)
-                     + (queue_figures.size() + 1) * sizeof(std::uint64_t)
+                     + queue_figures.size() * sizeof(std::uint64_t)
                      + 2 * sizeof(time_histogram) + sizeof(message_snapshot),
               "inbox: a metric of queue_snapshot is missing in queue_figures");
 
@@ -197,7 +195,6 @@ public:
     to.runs = runs.seen();
     for (std::size_t i = 0; i < cells_.size(); ++i)
       to.*queue_figures[i].value = cells_[i].load(std::memory_order_relaxed);
-    to.given_back = to.released;
   }
 
 private:

@@ -17,16 +17,6 @@ service::service(service&&) noexcept = default;
 service& service::operator=(service&&) noexcept = default;
 service::~service() = default;
 
-service& service::serve(subscription queue, handler with) {
-  body_->queues.declared().add(std::move(queue), std::move(with));
-  return *this;
-}
-
-service& service::serve(subscription queue, batch_handler with) {
-  body_->queues.declared().add(std::move(queue), std::move(with));
-  return *this;
-}
-
 service& service::serve(expected<subscription> queue, handler with) {
   body_->queues.declared().add(std::move(queue), std::move(with));
   return *this;
@@ -37,10 +27,6 @@ service& service::serve(expected<subscription> queue, batch_handler with) {
   return *this;
 }
 
-service& service::serve(subscription queue, const caf::actor& with) {
-  return serve(std::move(queue), actor_handler{with});
-}
-
 service& service::serve(expected<subscription> queue, const caf::actor& with) {
   return serve(std::move(queue), actor_handler{with});
 }
@@ -49,10 +35,6 @@ service& service::serve(expected<subscription> queue,
                         const actor_handler& with) {
   body_->queues.declared().add(std::move(queue), with);
   return *this;
-}
-
-service& service::serve(subscription queue, const remote_workers& by) {
-  return serve(expected<subscription>{std::move(queue)}, by);
 }
 
 service& service::serve(expected<subscription> queue,

@@ -7,7 +7,6 @@
 #include <string_view>
 #include <vector>
 
-#include "inbox/actors/deprecated.hpp"
 #include "inbox/actors/remote_workers.hpp"
 #include "inbox/actors/service_settings.hpp"
 #include "inbox/actors/service_snapshot.hpp"
@@ -79,15 +78,10 @@ public:
   ~service();
 
   /// Serves one queue with a handler. Refusals are kept for `start`.
-  service& serve(subscription queue, handler with);
+  service& serve(expected<subscription> queue, handler with);
 
   /// Serves one queue with a handler that takes up to
   /// `subscription_settings::batch` rows in one call.
-  service& serve(subscription queue, batch_handler with);
-
-  /// The same for a queue that may have been refused already.
-  service& serve(expected<subscription> queue, handler with);
-  /// The same for a handler of batches.
   service& serve(expected<subscription> queue, batch_handler with);
 
   /// Serves one queue of a described struct's table with a function (see
@@ -134,8 +128,6 @@ public:
   /// Serves one queue with an actor of the host's, local or remote, that
   /// answers an `inbox::message` with an `inbox::outcome`. Its actor system
   /// outlives the service.
-  service& serve(subscription queue, const caf::actor& with);
-  /// The same for a queue that may have been refused already.
   service& serve(expected<subscription> queue, const caf::actor& with);
 
   /// Serves one queue with a typed, `stoppable` or `supervised` actor.
@@ -176,8 +168,6 @@ public:
   /// Serves one queue by worker nodes that join this process. Its table has
   /// leases, since a node may be lost at any time. As many rows are in work as
   /// the nodes have slots, whatever `workers` says.
-  service& serve(subscription queue, const remote_workers& by);
-  /// The same for a queue that may have been refused already.
   service& serve(expected<subscription> queue, const remote_workers& by);
 
   /// Either of them for a queue of a described struct's table.

@@ -22,8 +22,6 @@ struct pool_settings {
   /// Hears of due times that cannot be read, with the row's id and the value.
   /// Any thread.
   log_sink log{};
-  /// @deprecated Ignored: every claim reads due times in any format.
-  duration time_check = 20s;
 };
 
 /// Sessions on an SQLite file, which has to exist. This does not open it yet.

@@ -59,11 +59,6 @@ public:
   /// Creates those tables and indexes of a queue that are missing, and a
   /// missing SQLite file. Adds no column to an existing table.
   expected<void> create_tables(const subscription& queue);
-  /// Adds the index that `fair_by_key` and limits need, as `create_tables`
-  /// does. Writers are not blocked, except on SQLite.
-  /// @returns false if the queue needs none, the table has it, or another
-  ///          process is adding it.
-  expected<bool> add_turn_index(const subscription& queue);
   /// The queues that have jobs, in any state, in a standard table; sorted.
   expected<std::vector<std::string>>
   standard_queue_names(std::string_view table = standard_table_name);

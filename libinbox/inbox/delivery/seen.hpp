@@ -69,17 +69,4 @@ expected<bool> seen_before(const transaction<Db>& in, std::string message_id) {
   return seen_before<Db>(*in, std::move(message_id));
 }
 
-/// For a consumer that changes over from `x-outbox-id` to `x-message-id`: the
-/// message counts as seen if either id is known. Both are remembered, so old
-/// and new versions of the consumer can run side by side.
-/// @param former_id what the consumer used to pass for this message.
-template <class Db>
-expected<bool> seen_before(const transaction<Db>& in, std::string message_id,
-                           std::string former_id) {
-  const bool is_same = message_id == former_id; // a UUID serves as both
-  const auto seen = seen_before(in, std::move(message_id));
-  return !seen || *seen || is_same ? seen
-                                   : seen_before(in, std::move(former_id));
-}
-
 } // namespace inbox

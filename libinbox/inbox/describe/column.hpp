@@ -13,7 +13,8 @@
 #include <vector>
 
 #include "inbox/table/column_type.hpp"
-#include "inbox/table/deprecated.hpp"
+#include "inbox/table/form.hpp"
+#include "inbox/table/role.hpp"
 #include "inbox/values/error.hpp"
 #include "inbox/values/headers.hpp"
 #include "inbox/values/value.hpp"

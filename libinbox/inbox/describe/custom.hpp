@@ -7,7 +7,6 @@
 
 #include "inbox/describe/description.hpp"
 #include "inbox/table/custom_rules.hpp"
-#include "inbox/table/deprecated_rules.hpp"
 
 namespace inbox {
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "inbox/describe/deprecated.hpp"
 #include "inbox/describe/fact.hpp"
 #include "inbox/table/database_tag.hpp"
 

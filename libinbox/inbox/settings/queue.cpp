@@ -96,12 +96,11 @@ std::string key_of(const failure& refused) {
 }
 
 /// The key a refusal of `table::make` is about.
-std::string_view key_of(const failure& refused, const table_spec& spec,
-                        const section& in) {
+std::string_view key_of(const failure& refused, const table_spec& spec) {
   if (refused.code() == errc::lease_on_database_clock)
     return "clock";
   if (!refused.statement().empty())
-    return custom_key(in);
+    return "custom";
   const bool has_id = std::ranges::contains(spec.columns, column_role::id,
                                             &table_column::role);
   const bool is_of_values = refused.message().starts_with("status_values")
@@ -117,7 +116,7 @@ expected<table> describe(section& in, const table_spec& spec) {
   if (described)
     return described;
   const auto& why = described.error();
-  in.refuse(key_of(why, spec, in), why.message(), why.code());
+  in.refuse(key_of(why, spec), why.message(), why.code());
   return std::unexpected(in.finish().error());
 }
 

@@ -30,10 +30,4 @@ table_spec read_table(section& in, bool& all_columns);
 /// the group.
 table_spec read_records(section& in);
 
-/// The key under which a section has its custom statements: "custom", or the
-/// deprecated "own".
-inline std::string_view custom_key(const section& in) {
-  return in.has("own") ? "own" : "custom";
-}
-
 } // namespace inbox::settings

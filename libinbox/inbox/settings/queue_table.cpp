@@ -211,11 +211,7 @@ void read_key_columns(section& in, table_spec& spec) {
 
 /// A file is for one database, which need not be named.
 void read_custom(section& in, table_spec& spec, const vocabulary& words) {
-  if (in.has("own") && in.inner("custom"))
-    in.refuse("own", "own is the deprecated name of custom and both are set; "
-                     "move the statements of own to custom");
-  const auto key = custom_key(in);
-  auto custom = in.inner(key);
+  auto custom = in.inner("custom");
   if (!custom)
     return;
   for (const auto e : words.events) {
@@ -225,9 +221,10 @@ void read_custom(section& in, table_spec& spec, const vocabulary& words) {
       spec.custom.push_back({e, {}, std::move(texts)});
   }
   if (custom->has("publish"))
-    in.refuse(key, "no event is called publish: a published message is added "
-                   "by insert; the events are "
-                     + words.event_names());
+    in.refuse("custom",
+              "no event is called publish: a published message is added "
+              "by insert; the events are "
+                + words.event_names());
   in.take(custom->finish());
 }
 

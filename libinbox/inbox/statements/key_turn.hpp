@@ -50,9 +50,6 @@ struct turn_statements {
   /// Where a scan of the keys begins. NULL is the lowest key.
   enum class scan : std::uint8_t { from_start, after_null, after_key };
 
-  /// @deprecated A scan binds its limit as `turn_part::jobs`.
-  static constexpr std::uint32_t scanned_jobs = 32;
-
   /// Postgres claims for all turns at once. Its scans bind a key as text, and
   /// return one job for each of `turn_part::jobs` keys.
   bool takes_arrays = false;
@@ -63,10 +60,6 @@ struct turn_statements {
 
   /// The index that both need, which is built without blocking writers.
   index_advice index{};
-  /// @deprecated Empty; a migration finds an invalid index by itself.
-  std::string drop_invalid_index{};
-  /// @deprecated Empty; a migration chooses its own lock.
-  std::optional<migration_lock> index_lock{};
   /// Reads the jobs of turns without taking them. It binds what `claim` binds,
   /// and returns the columns of a scan.
   statement preview{};

@@ -22,8 +22,6 @@ enum class custom_fault : std::uint8_t {
   other_form,    ///< The table's form does not have the event, or not its own.
   unknown_value, ///< A text names a value the event does not have.
   missing_value, ///< No text uses a value that the event's meaning rests on.
-
-  not_own = not_custom, ///< @deprecated Use `not_custom`.
 };
 
 namespace detail {

@@ -31,8 +31,6 @@ enum class event : std::uint8_t {
   try_lock, ///< Locks rows that are still held, and skips those that another
             ///< transaction has locked.
   peek,     ///< Reads without a lock whether a delivery still holds its row.
-  stamp = acquire,   ///< @deprecated Use `acquire`.
-  unclaim = release, ///< @deprecated Use `release`.
 };
 
 /// How many there are.

@@ -30,8 +30,6 @@ struct placeholder {
     due_horizon, ///< Jobs with a later due time need not be read.
     turn,        ///< A part of a key's turn; `column` says which.
     skipped,     ///< The ids that a claim leaves out, as one text.
-
-    low_mark = low_water_mark, ///< @deprecated Use `low_water_mark`.
   };
 
   meaning what = meaning::id;

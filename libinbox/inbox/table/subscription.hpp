@@ -12,9 +12,7 @@
 
 namespace inbox {
 
-class claim_planner;
 class job_channel;
-class queue_marks;
 class delivery; // "inbox/delivery/delivery.hpp"
 
 /// How one queue is served. Plain data; `check` holds the rules.
@@ -132,10 +130,6 @@ struct subscription {
   std::function<void(const delivery&, job_progress)> on_progress{};
   /// Takes the checkpoints of running jobs. Set by whoever serves the queue.
   std::shared_ptr<job_channel> channel{};
-  /// @deprecated Always null; see `claim_order::start`.
-  std::shared_ptr<queue_marks> marks{};
-  /// @deprecated Always null; see `claim_order::turns`.
-  std::shared_ptr<claim_planner> planner{};
   /// Its handler is a workflow. Set by whoever serves the queue.
   bool runs_workflows = false;
   /// Callers wait for its jobs, so it polls sooner for a while after it found

@@ -233,7 +233,6 @@ expected<table> table::make_described(table_spec spec) {
     made.lock_key_ = std::move(*parts);
   }
   made.form_ = form_of(spec);
-  std::ranges::move(spec.own, std::back_inserter(spec.custom));
   if (auto checked = check_custom(spec.custom, made.form_); !checked)
     return on_table(std::move(checked), *name);
   made.custom_ = std::move(spec.custom);

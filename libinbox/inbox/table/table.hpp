@@ -8,7 +8,6 @@
 
 #include "inbox/table/column_type.hpp"
 #include "inbox/table/custom_event.hpp"
-#include "inbox/table/deprecated.hpp"
 #include "inbox/table/form.hpp"
 #include "inbox/table/lock_key.hpp"
 #include "inbox/table/role.hpp"
@@ -49,9 +48,7 @@ struct table_spec {
   /// How a delivery's transactions begin.
   transaction_mode opens = transaction_mode::standard;
   std::vector<custom_event> custom{}; ///< Events the service writes itself.
-  /// Appended to `custom`. @deprecated Use `custom`.
-  std::vector<custom_event> own{};
-  job_statuses status_values{}; ///< What the status column holds.
+  job_statuses status_values{};       ///< What the status column holds.
   /// The attempt column's value in a new row: 1, or 0 where the column counts
   /// the attempts made. Handlers see 1 for the first attempt either way.
   std::int64_t attempts_from = 1;
@@ -121,10 +118,6 @@ public:
   const std::vector<custom_event>& custom() const noexcept { return custom_; }
   /// Whether the service writes that event itself, on any database.
   bool has_custom(event what) const noexcept;
-  /// @deprecated Use `custom`.
-  const std::vector<custom_event>& own() const noexcept { return custom_; }
-  /// @deprecated Use `has_custom`.
-  bool has_own(event what) const noexcept { return has_custom(what); }
 
   /// Key pieces in the advisory form; placeholders name columns (C-016).
   std::span<const key_part> lock_key() const noexcept;

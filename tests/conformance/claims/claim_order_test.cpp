@@ -225,7 +225,7 @@ CAF_TEST(a preview has the free jobs of a key in claim order with or without the
           link.preview(
             {.key = key_named("a"), .jobs = 9, .from = turn_position{}}),
           (job_ids{4, 5}));
-      unbox(s.api.add_turn_index(queue));
+      unbox(s.api.create_tables(queue));
     }
   }
 }
@@ -237,7 +237,7 @@ CAF_TEST(scans and previews use the index of turns beside a history and large ke
     stand described{
       where, {.priority = true, .processed_at = true, .partition_key = true}};
     const auto queue = described.queue({.fair_by_key = true});
-    unbox(admin{described.make_pool()}.add_turn_index(queue));
+    unbox(admin{described.make_pool()}.create_tables(queue));
     check_plans(described, queue);
   }
 }

@@ -72,8 +72,7 @@ CAF_TEST(a missing index is reported and keys still take turns) {
     check_overtaking(s, queue, s.seen.answering(ack()));
     CAF_CHECK_EQUAL(s.logged("lacks the index", log_level::warning), 1U);
     CAF_CHECK_EQUAL(test::ordering::missing_key_indexes(s, queue).size(), 1U);
-    CAF_CHECK(unbox(s.api.add_turn_index(queue)));
-    CAF_CHECK(!unbox(s.api.add_turn_index(queue)));
+    unbox(s.api.create_tables(queue));
     CAF_CHECK(test::ordering::missing_key_indexes(s, queue).empty());
   }
 }
@@ -82,7 +81,7 @@ CAF_TEST(keys take turns in a described table) {
   for (const auto where : lease_cells) {
     stand s{where, {.priority = true, .partition_key = true}};
     const auto queue = s.queue(one_by_one);
-    CAF_CHECK(unbox(admin{s.make_pool()}.add_turn_index(queue)));
+    unbox(admin{s.make_pool()}.create_tables(queue));
     s.add_many(200, ", customer", ", 'large'");
     const auto small = s.add({.partition_key = "small"});
     s.serve(queue, ack());
@@ -108,7 +107,7 @@ CAF_TEST(keys that the database compares differently run once and get turns) {
           if (is_binary && column.role == column_role::partition_key)
             column.type = column_type::bytes;
       });
-    unbox(admin{s.make_pool()}.add_turn_index(queue));
+    unbox(admin{s.make_pool()}.create_tables(queue));
     s.add({.partition_key = "LARGE"});
     s.add_many(400, ", customer", ", 'large'");
     const auto small = s.add({.partition_key = "few"});
@@ -259,18 +258,17 @@ CAF_TEST(building the index blocks no writer and replaces an invalid one) {
   const auto open = s.client();
   open->run("BEGIN; INSERT INTO inbox_jobs (queue) VALUES ('q')");
   auto built = std::async(std::launch::async, [&] {
-    return admin{s.make_pool()}.add_turn_index(queue);
+    return admin{s.make_pool()}.create_tables(queue);
   });
   const std::string builder = " FROM pg_stat_progress_create_index WHERE "
                               "relid = 'inbox_jobs'::regclass AND "
                               "lockers_total > 0";
   INBOX_UNTIL(s, s.db().count("SELECT count(*)" + builder) == 1);
   s.enqueue("beside the build");
-  CAF_CHECK(!unbox(s.api.add_turn_index(queue)));
   s.db().run("SELECT pg_cancel_backend(pid)" + builder);
   CAF_CHECK(!built.get());
   open->run("COMMIT");
-  CAF_CHECK(unbox(s.api.add_turn_index(queue)));
+  unbox(s.api.create_tables(queue));
   CAF_CHECK(test::ordering::missing_key_indexes(s, queue).empty());
 }
 

@@ -167,7 +167,7 @@ CAF_TEST(two spellings of a waiting key are not claimed again and again) {
              "utf8mb4_general_ci");
   const auto queue = s.queue(
     {.workers = 4, .most_a_minute = 1, .poll_interval = 10ms});
-  unbox(admin{s.make_pool()}.add_turn_index(queue));
+  unbox(admin{s.make_pool()}.create_tables(queue));
   s.add_many(21, ", customer", ", 'ada'");
   s.add({.partition_key = "Ada"});
   const auto& served = s.serve(queue, ack());

@@ -420,22 +420,3 @@ CAF_TEST(a job that runs alone keeps no other job waiting) {
   reply.request_stop();
   INBOX_UNTIL(s, s.count() == 0);
 }
-
-CAF_TEST(a consumer that changes over to message ids runs each message once) {
-  stand s{cell::sqlite_lease};
-  s.db().run("CREATE TABLE seen_messages (message_id varchar(255) PRIMARY KEY, "
-             "seen_at timestamp NOT NULL DEFAULT CURRENT_TIMESTAMP)");
-  s.db().run("INSERT INTO seen_messages (message_id) VALUES ('1')");
-  s.add();
-  payloads ran;
-  const auto consume = [&](std::string_view, transaction<sqlite_db>& tx) {
-    for (const auto& [id, former] :
-         {std::pair{"1-old", "1"}, std::pair{"2-new", "2"},
-          std::pair{"2-new", "2"}, std::pair{"uuid", "uuid"}})
-      if (!unbox(seen_before(tx, id, former)))
-        ran.add(id);
-  };
-  s.serve(s.queue(), adapt(consume));
-  INBOX_UNTIL(s, s.count() == 0);
-  CAF_CHECK(ran.all() == (texts{"2-new", "uuid"}));
-}

@@ -78,14 +78,6 @@ struct close_outbox {
   reply<void> done;
 };
 
-/// Not sent. They keep the released type ids of later messages in place.
-struct record_message {
-  using local = void;
-};
-struct prune_records {
-  using local = void;
-};
-
 using outbox_actor = interface<
   caf::result<void>(resend_later), caf::result<void>(resend_step_ended),
   caf::result<void>(check_record), caf::result<void>(record_checked),

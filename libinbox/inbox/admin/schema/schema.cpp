@@ -208,15 +208,4 @@ expected<void> admin::create_tables(const subscription& queue) {
     });
 }
 
-expected<bool> admin::add_turn_index(const subscription& queue) {
-  if (!takes_turns(queue))
-    return false;
-  migration_waits waits{settings_.log, queue.description.name().qualified()};
-  return schema_source_of(pool_).and_then([&](const schema_source*) {
-    return run(queue, [&waits](const admin_call& call) {
-      return completion_of(call, waits).add_turn_index(on_rival::leave);
-    });
-  });
-}
-
 } // namespace inbox

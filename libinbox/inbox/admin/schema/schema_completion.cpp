@@ -83,8 +83,7 @@ expected<void> schema_completion::add_rate_table() const {
 }
 
 expected<std::vector<std::string>>
-schema_completion::add_indexes(std::span<const needed_index> indexes,
-                               on_rival rule) const {
+schema_completion::add_indexes(std::span<const needed_index> indexes) const {
   std::vector<std::string> names;
   for (const auto& index : indexes) {
     const auto built = build_index(target_,
@@ -92,7 +91,7 @@ schema_completion::add_indexes(std::span<const needed_index> indexes,
                                     .sql = tables_.sql,
                                     .table = queue_.description.name(),
                                     .index = index},
-                                   waits_, rule);
+                                   waits_);
     if (!built)
       return std::unexpected(built.error());
     if (*built)
@@ -101,7 +100,7 @@ schema_completion::add_indexes(std::span<const needed_index> indexes,
   return names;
 }
 
-expected<bool> schema_completion::add_turn_index(on_rival rule) const {
+expected<bool> schema_completion::add_turn_index() const {
   if (!takes_turns(queue_))
     return false;
   // The index depends on the type of the key.
@@ -113,7 +112,7 @@ expected<bool> schema_completion::add_turn_index(on_rival rule) const {
     return std::unexpected(index.error());
   if (!*index)
     return false;
-  return add_indexes({&**index, 1}, rule).transform([](const auto& names) {
+  return add_indexes({&**index, 1}).transform([](const auto& names) {
     return !names.empty();
   });
 }

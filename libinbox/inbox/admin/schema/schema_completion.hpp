@@ -30,10 +30,9 @@ public:
 
   /// @returns the names of those that this call built.
   expected<std::vector<std::string>>
-  add_indexes(std::span<const needed_index> indexes,
-              on_rival rule = on_rival::wait) const;
+  add_indexes(std::span<const needed_index> indexes) const;
   /// @returns whether this call built it.
-  expected<bool> add_turn_index(on_rival rule = on_rival::wait) const;
+  expected<bool> add_turn_index() const;
 
 private:
   expected<void> add_rate_table() const;

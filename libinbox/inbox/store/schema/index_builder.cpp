@@ -13,8 +13,8 @@ namespace {
 class index_builder {
 public:
   index_builder(const online_changes& changes, const index_request& request,
-                migration_waits& waits, on_rival rule)
-    : changes_{changes}, request_{request}, waits_{waits}, rule_{rule} {}
+                migration_waits& waits)
+    : changes_{changes}, request_{request}, waits_{waits} {}
 
   expected<bool> run() {
     while (!is_finished_) {
@@ -28,13 +28,6 @@ public:
   }
 
 private:
-  expected<void> meet_rival(const std::string& rival) {
-    if (rule_ == on_rival::wait)
-      return refuse(errc::busy, rival + " is changing the table's indexes");
-    is_finished_ = true;
-    return {};
-  }
-
   /// Calls `work` with the next step, if there is one for this process.
   expected<void>
   with_next_step(const std::function<expected<void>(const index_step&)>& work) {
@@ -48,7 +41,8 @@ private:
     if (is_finished_)
       return {};
     if (!plan->rival.empty())
-      return meet_rival(plan->rival);
+      return refuse(errc::busy,
+                    plan->rival + " is changing the table's indexes");
     if (plan->steps.front().sql == last_step_)
       return refuse(errc::schema, "this had no effect: " + last_step_
                                     + "; drop that index and migrate again");
@@ -95,7 +89,8 @@ private:
     if (run)
       return conclude(run->step(), result ? *result : run->finish());
     if (!had_lock && locked.error().code() == errc::busy)
-      return meet_rival("another process");
+      return refuse(errc::busy,
+                    "another process" + " is changing the table's indexes");
     return locked;
   }
 
@@ -130,7 +125,6 @@ private:
   const online_changes& changes_;
   const index_request& request_;
   migration_waits& waits_;
-  on_rival rule_;
   std::unique_ptr<connection> builder_;
   std::string last_step_; ///< if it succeeded
   bool is_announced_ = false;
@@ -140,13 +134,13 @@ private:
 } // namespace
 
 expected<bool> build_index(const database& target, const index_request& request,
-                           migration_waits& waits, on_rival rule) {
+                           migration_waits& waits) {
   const auto* changes = online_changes::of(target);
   if (changes == nullptr)
     return refuse(errc::declaration, target.description()
                                        + " cannot add indexes; create "
                                        + request.index.name + " with SQL");
-  return index_builder{*changes, request, waits, rule}.run();
+  return index_builder{*changes, request, waits}.run();
 }
 
 } // namespace inbox

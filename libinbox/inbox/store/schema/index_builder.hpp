@@ -5,14 +5,10 @@
 
 namespace inbox {
 
-/// What to do while another process changes the table's indexes.
-enum class on_rival : bool { wait, leave };
-
 /// Gives a table in use a valid index, however long that takes. Opens a second
 /// connection if there is work to do.
 /// @returns whether this call changed anything.
 expected<bool> build_index(const database& target, const index_request& request,
-                           migration_waits& waits,
-                           on_rival rule = on_rival::wait);
+                           migration_waits& waits);
 
 } // namespace inbox

@@ -149,7 +149,8 @@ CAF_TEST(C-103 a table that is missing is refused before anything runs) {
     {"locked_until", column_role::locked_until, false, column_type::time},
     {"payload", column_role::payload, false, column_type::text}};
   service s{with.over(), with.settings};
-  s.serve({"lost", test::unbox(table::make(spec)), {}}, acknowledge);
+  s.serve(subscription{"lost", test::unbox(table::make(spec)), {}},
+          acknowledge);
   const auto why = refused_start(s);
   CAF_CHECK(why.code() == errc::schema);
   CAF_CHECK_EQUAL(why.subscription(), "lost");

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/monitor/monitor.hpp".
-
-#include "inbox/monitor/monitor.hpp"

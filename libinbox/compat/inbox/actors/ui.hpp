@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/monitor/ui.hpp".
-
-#include "inbox/monitor/ui.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/statements/announcement.hpp".
-
-#include "inbox/statements/announcement.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/table/database_tag.hpp".
-
-#include "inbox/table/database_tag.hpp"

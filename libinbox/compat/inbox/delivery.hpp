@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/delivery/delivery.hpp".
-
-#include "inbox/delivery/delivery.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/json.hpp".
-
-#include "inbox/json.hpp"

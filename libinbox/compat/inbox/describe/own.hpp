@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/describe/custom.hpp".
-
-#include "inbox/describe/custom.hpp"

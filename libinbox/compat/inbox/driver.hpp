@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/statements/driver.hpp".
-
-#include "inbox/statements/driver.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/values/error.hpp".
-
-#include "inbox/values/error.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/table/event.hpp".
-
-#include "inbox/table/event.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/values/log.hpp".
-
-#include "inbox/values/log.hpp"

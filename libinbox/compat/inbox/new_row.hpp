@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/table/new_row.hpp".
-
-#include "inbox/table/new_row.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/statements/statement_set.hpp".
-
-#include "inbox/statements/statement_set.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/statements/trip.hpp".
-
-#include "inbox/statements/trip.hpp"

@@ -1,6 +1,0 @@
-#pragma once
-
-/// @file
-/// @deprecated Include "inbox/values/value.hpp".
-
-#include "inbox/values/value.hpp"
