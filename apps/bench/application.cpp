@@ -8,6 +8,8 @@
 
 #include <mysql_driver.h>
 
+#include "inbox/any/by_url.hpp"
+
 namespace bench {
 
 namespace {
@@ -32,6 +34,13 @@ std::unique_ptr<sql::Connection> connect_mysql(const std::string& url) {
 }
 
 } // namespace
+
+inbox::pool open_pool(const std::string& url, bool listens) {
+  inbox::any::pool_settings settings{.wal = url.starts_with(sqlite_scheme)};
+  if (listens)
+    settings.listen_notify = true;
+  return inbox::any::pool(url, settings);
+}
 
 application::application(const std::string& url) {
   if (url.starts_with("postgres"))

@@ -13,6 +13,9 @@
 
 namespace bench {
 
+/// @param listens sets `listen_notify`; otherwise it keeps its default.
+inbox::pool open_pool(const std::string& url, bool listens);
+
 /// An application's own connection, through the database's client library.
 class application {
 public:

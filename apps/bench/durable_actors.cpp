@@ -11,15 +11,10 @@
 #include <caf/type_id.hpp>
 
 #include "inbox/actors/durable_handle.hpp"
+#include "inbox/actors/front_node.hpp"
 #include "inbox/actors/node_port.hpp"
 #include "inbox/actors/service.hpp"
 #include "inbox/any/by_url.hpp"
-
-// This file also compiles against 0.4.0, which has no front nodes.
-#if __has_include("inbox/actors/front_node.hpp")
-#include "inbox/actors/front_node.hpp"
-#define BENCH_FRONT_NODES
-#endif
 
 #include "application.hpp"
 #include "meter.hpp"
@@ -135,7 +130,9 @@ struct host_config : caf::actor_system_config {
 };
 
 void exit_with(const caf::error& why) {
-  or_exit(inbox::expected<void>{std::unexpect, inbox::to_failure(why)});
+  const auto failure = inbox::to_failure(why);
+  or_exit(
+    inbox::expected<void>{inbox::refuse(failure.code(), failure.to_string())});
 }
 
 /// An actor's first request adds its rows, which a steady load does not.
@@ -207,7 +204,6 @@ int ask_by_handle(caf::actor_system& system, const counter_handle& handle,
   return replies.finish().report();
 }
 
-#ifdef BENCH_FRONT_NODES
 int ask_as_front_node(caf::actor_system& system,
                       const std::vector<std::uint16_t>& ports,
                       const load& wanted) {
@@ -217,7 +213,6 @@ int ask_as_front_node(caf::actor_system& system,
   const auto front = or_exit(inbox::front_node::open(system, settings));
   return ask_by_handle(system, front.handle(counters), wanted);
 }
-#endif
 
 /// Each message is sent in a transaction of the application. If the actors are
 /// served, the senders pause while `in_flight` messages wait.
@@ -297,12 +292,10 @@ int main(int argc, char** argv) {
   std::vector<std::string> roles{"handle",    "insert", "transactions",
                                  "send_only", "caller", "server",
                                  "node"};
-#ifdef BENCH_FRONT_NODES
   roles.emplace_back("front");
   std::vector<std::uint16_t> node_ports;
   options.add_option("--node-port", node_ports,
                      "of a server, or those that a front node joins");
-#endif
   options.add_option("--role", role, "the first three also serve the actors")
     ->check(CLI::IsMember(roles));
   options.add_option("--actors", wanted.actors)->check(CLI::PositiveNumber);
@@ -330,25 +323,20 @@ int main(int argc, char** argv) {
       or_exit(system.middleman().remote_actor<counter_handle>("127.0.0.1",
                                                               wanted.port)),
       wanted);
-#ifdef BENCH_FRONT_NODES
   if (role == "front")
     return ask_as_front_node(system, node_ports, wanted);
-#endif
-  const auto pool = inbox::any::pool(
-    url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
+  const auto pool = bench::open_pool(url, listens);
   or_exit(inbox::migrate(pool));
   inbox::service service{pool};
   service.serve(counters);
   const auto handle = inbox::spawn_handle(system, pool, counters);
   if (wanted.port != 0)
     or_exit(system.middleman().publish(handle, wanted.port, "127.0.0.1", true));
-#ifdef BENCH_FRONT_NODES
   std::optional<inbox::node_port> nodes;
   if (!node_ports.empty()) {
     nodes = or_exit(inbox::node_port::open({.port = node_ports.front()}));
     or_exit(nodes->offer(service, counters));
   }
-#endif
   if (role == "server")
     return service.run() ? 0 : 1;
   if (role != "caller")

@@ -54,7 +54,7 @@ inbox::expected<void> drain(pg_hand& hand, const inbox::statement_set& set,
     before.ids = held;
     const auto now = inbox::host_now();
     const pg_values with{
-      now, inbox::lease_end(now, set.of().settings.lease), {}, {}, group};
+      now, inbox::lease_end(now, set.of().lease()), {}, {}, group};
     const auto claimed = next_head(hand, set.at(inbox::event::guard).front(),
                                    before, with);
     if (!claimed)

@@ -17,11 +17,8 @@ inbox::expected<void> check_acked(const pg_result& acked, std::size_t rows) {
 
 pg_values from_now(const pg_loop& loop, std::string_view group = group_name) {
   const auto now = inbox::host_now();
-  return {now,
-          inbox::lease_end(now, loop.statements->of().settings.lease),
-          {},
-          {},
-          group};
+  return {
+    now, inbox::lease_end(now, loop.statements->of().lease()), {}, {}, group};
 }
 
 inbox::expected<void> batch_by_batch(const pg_loop& loop, pg_hand& hand,

@@ -16,7 +16,7 @@ inbox::expected<void> work_off(const pg_loop& loop, pg_hand& hand, arrivals& at,
   for (;;) {
     const auto now = inbox::host_now();
     pg_values with{
-      now, inbox::lease_end(now, loop.statements->of().settings.lease), {}};
+      now, inbox::lease_end(now, loop.statements->of().lease()), {}};
     const auto claimed = hand.on.run_prepared("claim", hand.claim, with);
     if (!claimed)
       return std::unexpected(claimed.error());

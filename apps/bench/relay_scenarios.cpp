@@ -44,7 +44,7 @@ private:
 /// A relay with a sink and connections of its own, as in another process.
 std::unique_ptr<inbox::service>
 make_relay(const relay_route& route, const inbox::relay_settings& settings,
-           const on_confirmed& confirmed, bool listens) {
+           const on_confirmed& confirmed, std::optional<bool> listens) {
   const auto database = inbox::postgres::pool(route.database_url,
                                               {.listen_notify = listens});
   inbox::outbox box{database, {.relaying = settings}};
@@ -67,7 +67,7 @@ inbox::expected<void> relay_backlog(const relay_route& route, int relays,
   const auto mark = [&rows](std::int64_t id) { rows.mark(id); };
   std::vector<std::unique_ptr<inbox::service>> all;
   for (int i = 0; i < relays; ++i) {
-    all.push_back(make_relay(route, settings, mark, false));
+    all.push_back(make_relay(route, settings, mark, std::nullopt));
     if (auto started = all.back()->start(); !started)
       return started;
   }

@@ -36,11 +36,6 @@ units_of() {
 
 is_peer() { [[ $1 =~ _(graphile|pg_boss|dbos|restate|workerd)$ ]]; }
 
-# can_run FOLDER SCENARIO: the programs of 0.4.0 have no front nodes.
-can_run() {
-  [[ $2 != actors_front* || $("$1/bench_actors" --help) == *--node-port* ]]
-}
-
 ours() {
   "$programs/bench_$1" "$url" "${@:2}" \
     --warm-up "$warm_up" --seconds "$measure" --server-pid "$server_pid"

@@ -20,7 +20,7 @@ struct instants {
   explicit instants(const inbox::statement_set& of) {
     const auto at = inbox::host_now();
     now = inbox::to_sql_text(at);
-    token = inbox::to_sql_text(inbox::lease_end(at, of.of().settings.lease));
+    token = inbox::to_sql_text(inbox::lease_end(at, of.of().lease()));
   }
 };
 

@@ -58,8 +58,7 @@ struct load_options {
   bench::meter_settings measured;
 
   [[nodiscard]] inbox::pool open_pool() const {
-    return inbox::any::pool(
-      url, {.listen_notify = listens, .wal = url.starts_with("sqlite:")});
+    return bench::open_pool(url, listens);
   }
 };
 

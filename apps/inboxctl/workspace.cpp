@@ -199,8 +199,7 @@ expected<inbox::pool> find_database(const inbox::configuration& config,
      .wal = config.database.wal && (!options.url || url.starts_with("sqlite")),
      .log = with.tell.sink(),
      // The server of --db must not receive another server's password.
-     .password = options.url ? nullptr : config.database.password,
-     .auto_notify = config.database.auto_notify});
+     .password = options.url ? nullptr : config.database.password});
   if (made.to)
     return made;
   const auto& why = made.to.error();

@@ -196,9 +196,8 @@ public:
       });
   }
 
-  /// The actors' queue, as `admin` takes it. The default `poll_interval` of
-  /// one second becomes 100 ms. No setting can end an actor: failure policies
-  /// apply to its messages.
+  /// The actors' queue, as `admin` takes it. No setting can end an actor:
+  /// failure policies apply to its messages.
   expected<subscription>
   to_subscription(subscription_settings settings = {}) const {
     return detail::actor_queue(queue_, std::move(settings),

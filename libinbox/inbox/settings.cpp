@@ -92,7 +92,6 @@ database_settings settings::read_database_keys(section& in) {
   in.read("url", database.url);
   in.read("pool", database.pool, 2);
   in.read("listen_notify", database.listen_notify);
-  database.auto_notify = !in.has("listen_notify");
   in.read("prepared_statements", database.prepared_statements);
   in.read("wal", database.wal);
   std::optional<std::string> password_file;

@@ -25,7 +25,7 @@ struct database_settings {
   /// Connections at most; 2 or more, so that one stays free for settling.
   std::uint32_t pool = 8;
   /// Postgres alone; whoever knows the URL refuses it elsewhere.
-  bool listen_notify = false;
+  std::optional<bool> listen_notify{};
   /// Postgres alone: false behind a pooler that lends the server's sessions by
   /// transaction.
   bool prepared_statements = true;
@@ -35,8 +35,6 @@ struct database_settings {
   std::string where;
   /// Reads the key `password_file`, if it is set. A program may replace it.
   password_source password{};
-  /// False if the key `listen_notify` is set; see `pool::auto_notify`.
-  bool auto_notify = true;
 };
 
 /// The keys `url` and `secrets` of a queue whose jobs are posted over HTTP.

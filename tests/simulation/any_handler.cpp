@@ -32,7 +32,7 @@ void any_handler::end(const running& c) {
 /// Mostly quick, and now and then longer than a lease.
 duration any_handler::any_time() {
   const bool is_slow = !in_.with.is_calm() && in_.any.comes(20);
-  return in_.any.within(is_slow ? 2 * in_.with.of().of().settings.lease : 50ms);
+  return in_.any.within(is_slow ? 2 * in_.with.of().of().lease() : 50ms);
 }
 
 handled any_handler::any_answer() {

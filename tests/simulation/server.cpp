@@ -214,7 +214,7 @@ settled server::extend(const extension& e, time_point now) {
     return {e.delivery, how::lost, {}, {}};
   auto& r = at->second;
   judge_.on_extended(by(e.id));
-  r.locked_until = lease_end(now, of_->of().settings.lease);
+  r.locked_until = lease_end(now, of_->of().lease());
   return {e.delivery, how::done, {}, token{*r.locked_until, r.attempt}};
 }
 

@@ -69,7 +69,7 @@ claimed_rows server::take(backend& on, const claim_order& order,
   buffers_.push_back(c.rows);
   const auto kind = of_->description().kind();
   if (kind == form::lease)
-    c.locked_until = lease_end(now, of_->of().settings.lease);
+    c.locked_until = lease_end(now, of_->of().lease());
   for (std::size_t i = 0; i < ids.size(); ++i) {
     hold(on, ids[i], *c.rows, i, c);
     if (kind == form::advisory)

@@ -85,8 +85,9 @@ struct outbox_settings {
   bool relay = false;
   /// How long a message may take until it is sent again.
   duration resend_after = 30s;
-  /// What becomes of a record that nobody will ever take.
-  enum unsent unsent = unsent::fail;
+  /// What becomes of a record that nobody will ever take. By default
+  /// `set_aside` with a `sink`, and otherwise `fail`.
+  std::optional<enum unsent> unsent{};
   /// The names that are sent again at the start; all when there are none.
   std::set<std::string, std::less<>> republished{};
   /// How long the start may take for that. The rest waits for the next one.
@@ -104,10 +105,6 @@ struct outbox_settings {
   /// Where the relay sends, instead of the service's routes. Setting it implies
   /// `relay` and `processed::when_sent`. See also `outbox::relay_to`.
   shared_sink sink{};
-  /// What becomes of a record that the sink rejects. If it is not set, `unsent`
-  /// applies, except that its default `fail` counts as `set_aside`. Set this to
-  /// `unsent::fail` to stop the service instead.
-  std::optional<enum unsent> sink_unsent{};
 };
 
 /// Keeps what a service publishes in a table of its own until it has been

@@ -224,7 +224,7 @@ std::vector<actors::service_table> service::tables() const {
   if (const auto& source = body_->queues.declared().source().to)
     for (const auto& queue : queues())
       all.push_back({*source, queue, false, body_->queues.pool_for_monitoring(),
-                     body_->queues.declared().source().listen_notify});
+                     body_->queues.declared().source().notifies_always()});
   for (const auto& read : body_->relay_reports)
     for (const auto name = read().name; auto& served : all)
       served.has_records = served.has_records || served.of.name == name;

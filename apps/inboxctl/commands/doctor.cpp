@@ -60,13 +60,12 @@ findings check_exec(const workspace& work, const inbox::queue_settings& of) {
 
 /// The settings that the checks of a table depend on, besides the statements.
 auto checked_settings(const inbox::subscription_settings& settings) {
-  return std::tuple{
-    std::chrono::floor<std::chrono::milliseconds>(settings.lease),
-    settings.keep_finished,
-    settings.ordered_by_key,
-    settings.fair_by_key,
-    settings.most_at_once.has_value(),
-    settings.most_a_minute.has_value()};
+  return std::tuple{settings.lease,
+                    settings.keep_finished,
+                    settings.ordered_by_key,
+                    settings.fair_by_key,
+                    settings.most_at_once.has_value(),
+                    settings.most_a_minute.has_value()};
 }
 
 /// Adds what the configuration gets wrong to the library's findings.

@@ -64,7 +64,6 @@ inbox::subscription program_queue(const record_settings& of,
   queue.settings.workers = relayed.workers;
   queue.settings.ordered_by_key = relayed.ordered_by_key;
   queue.settings.poll_interval = relayed.poll_interval;
-  queue.settings.adaptive_poll = relayed.adaptive_poll;
   queue.settings.lease = relayed.lease;
   queue.description = queue.description.with_deferred_payloads();
   return queue;

@@ -68,7 +68,7 @@ start_checks::check_settings(const inbox::queue_settings& queue) {
         has_handler ? served_ : alone);
       !valid)
     return valid;
-  if (work_.pool.listen_notify)
+  if (work_.pool.notifies_always())
     if (auto channel = work_.database().speaks().channel(
           queue.queue.description);
         !channel)

@@ -56,8 +56,7 @@ inbox::pool postgres_pool([[maybe_unused]] const std::string& url,
                               .sessions = how.sessions,
                               .listen_notify = how.listen_notify,
                               .prepared_statements = how.prepared_statements,
-                              .password = how.password,
-                              .auto_notify = how.auto_notify});
+                              .password = how.password});
 #else
   return {not_built("Postgres", "libpqxx"), how.size};
 #endif
@@ -69,7 +68,7 @@ inbox::pool mysql_pool([[maybe_unused]] const std::string& url,
     return {wal_elsewhere(), how.size};
   if (!how.prepared_statements)
     return {pooled_elsewhere(), how.size};
-  if (how.listen_notify)
+  if (how.listen_notify.value_or(false))
     return {announced_elsewhere("MySQL's"), how.size};
 #ifdef INBOX_WITH_MYSQL
   return mysql::pool(
@@ -84,7 +83,7 @@ inbox::pool sqlite_pool([[maybe_unused]] const std::string& url,
                         const pool_settings& how) {
   if (!how.prepared_statements)
     return {pooled_elsewhere(), how.size};
-  if (how.listen_notify)
+  if (how.listen_notify.value_or(false))
     return {announced_elsewhere("SQLite's"), how.size};
   if (how.password)
     return {refuse(errc::invalid_setting,
@@ -134,8 +133,7 @@ inbox::pool pool_for(const database_settings& database) {
                .listen_notify = database.listen_notify,
                .prepared_statements = database.prepared_statements,
                .wal = database.wal,
-               .password = database.password,
-               .auto_notify = database.auto_notify});
+               .password = database.password});
 }
 
 } // namespace inbox::any

@@ -20,7 +20,7 @@ struct pool_settings {
   std::uint32_t size = 8; ///< Sessions at most; 2 or more.
   /// How each is opened and bounded.
   session_settings sessions{};
-  bool listen_notify = false; ///< Postgres: see `inbox::pool`.
+  std::optional<bool> listen_notify{}; ///< Postgres: see `inbox::pool`.
   /// Postgres: false behind a pooler by transaction; see `postgres::pool`.
   bool prepared_statements = true;
   bool wal = false; ///< SQLite: switch the file to WAL.
@@ -28,7 +28,6 @@ struct pool_settings {
   log_sink log{};
   /// Supplies the password of each new connection, in place of the URL's.
   password_source password{};
-  bool auto_notify = true; ///< Postgres: see `inbox::pool`. Ignored elsewhere.
 };
 
 /// A pool over the database that `url` names: postgres://, postgresql://,

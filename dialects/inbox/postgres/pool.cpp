@@ -117,7 +117,7 @@ inbox::pool make_pool(std::string url, const pool_settings& settings,
   auto where = read_address(std::move(url));
   if (!where)
     return {std::unexpected(where.error()), settings.size};
-  if (settings.listen_notify && !settings.prepared_statements)
+  if (settings.listen_notify.value_or(false) && !settings.prepared_statements)
     return {
       refuse(
         errc::declaration,
@@ -128,9 +128,9 @@ inbox::pool make_pool(std::string url, const pool_settings& settings,
   return {
     .to = std::make_shared<const database>(std::move(*where), settings, speaks),
     .size = settings.size,
-    .listen_notify = settings.listen_notify,
-    .auto_notify = settings.auto_notify && settings.prepared_statements
-                   && !speaks};
+    .listen_notify = settings.prepared_statements && !speaks
+                       ? settings.listen_notify
+                       : settings.listen_notify.value_or(false)};
 }
 
 } // namespace

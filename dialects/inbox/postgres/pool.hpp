@@ -16,8 +16,9 @@ struct pool_settings {
   std::uint32_t size = 8;
   /// How each is opened and bounded.
   session_settings sessions{};
-  /// Announce rows and listen for them; see `inbox::pool`.
-  bool listen_notify = false;
+  /// Announce rows and listen for them; see `inbox::pool`. Behind a transaction
+  /// pooler and with a custom dialect, the default is false.
+  std::optional<bool> listen_notify{};
   /// Set it to false behind a pooler that lends the server's sessions by
   /// transaction (PgBouncer's pool_mode = transaction). Statements are then
   /// sent whole each time, and a session keeps no settings. This serves the row
@@ -26,9 +27,6 @@ struct pool_settings {
   bool prepared_statements = true;
   /// Supplies the password of each new connection, in place of the URL's.
   password_source password{};
-  /// See `inbox::pool`. It is off behind a transaction pooler, and with a
-  /// custom dialect.
-  bool auto_notify = true;
 };
 
 /// A Postgres database by its URL, as libpq reads it:

@@ -14,11 +14,11 @@ expected<duration> measure_skew(connection& on, const clock_source& clock) {
 }
 
 duration lease_for_skew(const subscription& queue, duration skew) {
-  if (!queue.has_default_actor_lease)
+  if (queue.settings.lease)
     return queue.lease();
   return std::clamp<duration>(
     std::chrono::ceil<std::chrono::seconds>(std::chrono::abs(skew) * 3),
-    std::min<duration>(queue.lease(), 30s), 30s);
+    queue.lease(), 30s);
 }
 
 } // namespace inbox

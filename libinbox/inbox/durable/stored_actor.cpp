@@ -180,7 +180,7 @@ private:
 /// Whether the lease that the claim gave may have ended, by any host's clock.
 bool is_loaded_late(const delivery& job, time_point now) {
   return is_guarded_by_token(job.of()) && job.held()
-         && job.held()->locked_until - now < job.of().settings.lease / 2;
+         && job.held()->locked_until - now < job.of().lease() / 2;
 }
 
 /// A turn that has lost its lease cannot commit. But its handlers can have

@@ -152,7 +152,6 @@ subscription_settings read_settings(section& in, subscription_settings how) {
   in.read("handler_pool", how.handler_pool, std::uint32_t{1});
   in.read("timeout", how.timeout, 0s);
   in.read("poll_interval", how.poll_interval, 1ms);
-  how.adaptive_poll &= !in.has("poll_interval");
   in.read("lease", how.lease, 1s);
   in.read("max_attempts", how.max_attempts, std::uint32_t{1});
   in.read("max_age", how.max_age, 1ms);

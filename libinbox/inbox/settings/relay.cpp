@@ -64,7 +64,6 @@ relay_destination read_relay(section& in) {
   in.read("cloudevents", relay.cloudevents);
   in.read("type_header", settings.type_header);
   in.read("poll_interval", settings.poll_interval, 1ms);
-  settings.adaptive_poll = !in.has("poll_interval");
   in.read("lease", settings.lease, duration{1s});
   return relay;
 }

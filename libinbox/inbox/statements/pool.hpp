@@ -32,19 +32,24 @@ struct pool {
   /// Sessions at most; 2 or more, so that one stays free for settling, and 3
   /// where SQLite serves the advisory form. A smaller pool is made as large.
   std::uint32_t size = 8;
-  /// Postgres: send NOTIFY for every job that this process or its handlers add,
-  /// and listen on one more connection. Notifying transactions commit one at a
-  /// time on the whole server. Without it, see `auto_notify`.
-  bool listen_notify = false;
+  /// Postgres: true sends NOTIFY for every job that this process or its
+  /// handlers add, and listens on one more connection. Notifying transactions
+  /// commit one at a time on the whole server. False does neither.
+  ///
+  /// `postgres::pool` leaves it unset by default. NOTIFY then follows the
+  /// library's own commits, 100 times a second at most, and a service listens
+  /// on one of its `size` connections if it can spare one.
+  std::optional<bool> listen_notify = false;
   /// Connections that a service may open at most: the pool's, those of its
   /// queues' `handler_pool`, one for each queue with a limit by key, the one
   /// that listens, and those of its outboxes and their relays. One that would
   /// open more does not start. No limit by default.
   std::optional<std::uint32_t> connection_limit = {};
-  /// Postgres: use NOTIFY where it costs nothing. It follows the library's own
-  /// commits, 100 times a second at most. A service listens on one of its
-  /// `size` connections if it can spare one. `postgres::pool` turns this on.
-  bool auto_notify = false;
+
+  /// Whether `listen_notify` is set to true.
+  [[nodiscard]] bool notifies_always() const noexcept {
+    return listen_notify.value_or(false);
+  }
 };
 
 } // namespace inbox

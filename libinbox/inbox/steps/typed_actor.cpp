@@ -17,21 +17,13 @@ constexpr std::uint32_t spare_attempts = 25;
 expected<subscription> detail::actor_queue(const expected<subscription>& actors,
                                            subscription_settings settings,
                                            std::uint32_t max_attempts) {
-  if (settings.poll_interval == subscription_settings{}.poll_interval)
-    settings.poll_interval = subscription::actor_poll_interval;
   // The service ignores this limit. A handler of another kind does not.
   settings.max_attempts = std::max(
     settings.max_attempts.value_or(0),
     spare_attempts + (2 * std::min(max_attempts, 10'000U)));
-  const bool has_default_lease = settings.lease
-                                 == subscription_settings{}.lease;
-  if (has_default_lease)
-    settings.lease = subscription::actor_lease;
   auto queue = with_settings(actors, std::move(settings));
-  if (queue) {
+  if (queue)
     queue->has_waiting_callers = true;
-    queue->has_default_actor_lease = has_default_lease;
-  }
   return queue;
 }
 

@@ -54,8 +54,8 @@ result check_durations(const subscription& s) {
     duration value;
     duration least;
   } durations[] = {
-    {"poll_interval", s.settings.poll_interval, 1ms},
-    {"lease", s.settings.lease, 1s},
+    {"poll_interval", s.poll_interval(), 1ms},
+    {"lease", s.lease(), 1s},
     {"timeout", s.settings.timeout, 0s},
     {"drain_timeout", s.settings.drain_timeout, 0s},
     {"max_age", s.settings.max_age.value_or(1s), 1ms},
@@ -273,7 +273,7 @@ result check_opening(const subscription& s) {
 
 /// A lease on a table without one would be silently ignored (C-017).
 result check_lease(const subscription& s) {
-  if (s.description.kind() != form::lease && s.lease() != 30s)
+  if (s.description.kind() != form::lease && s.settings.lease)
     return refuse_setting("lease is set and no column of the table has the "
                           "role locked_until; remove lease or name the column");
   return {};

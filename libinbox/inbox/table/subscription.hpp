@@ -46,13 +46,14 @@ struct subscription_settings {
   /// finds the jobs that appear among them. This applies to the standard
   /// tables, and to tables that are claimed by due time alone.
   bool low_water_mark = true;
-  /// The longest time between two polls of an idle queue; see `adaptive_poll`.
-  duration poll_interval = 1s;
+  /// Fixes the time between two polls of an idle queue. If it is not set, the
+  /// queue polls much sooner while jobs are likely, and otherwise each second;
+  /// typed actors each 100 ms.
+  std::optional<duration> poll_interval = {};
   /// How long a crashed process' row stays out of the queue; whole seconds,
   /// rounded up. Extended each half lease while the handler runs. The default
-  /// is 30 seconds, and 5 for typed actors. It is written so that it differs
-  /// from every value that a program sets.
-  duration lease = 30s + 1us;
+  /// is 30 seconds, and 5 for typed actors.
+  std::optional<duration> lease = {};
   /// Bound on one handler call; zero means none.
   duration timeout = 1h;
   /// How long a stopping service waits for its handlers.
@@ -100,9 +101,6 @@ struct subscription_settings {
   /// mailbox. It is stored only if it has no reply after a moment, and until
   /// then ends with the process.
   bool direct_requests = true;
-  /// While `poll_interval` has its default, new jobs are looked for much sooner
-  /// when they are likely. Set it to false for polls at exactly that interval.
-  bool adaptive_poll = true;
 };
 
 /// What a row takes along to the dead-letter table. `examine` finds it before a
@@ -133,7 +131,7 @@ struct subscription {
   /// Its handler is a workflow. Set by whoever serves the queue.
   bool runs_workflows = false;
   /// Callers wait for its jobs, so it polls sooner for a while after it found
-  /// one.
+  /// one, and its default lease and poll interval are shorter.
   bool has_waiting_callers = false;
   /// The smallest step of time that the lease column keeps. `examine` finds it.
   duration lease_step = std::chrono::seconds{1};
@@ -143,25 +141,21 @@ struct subscription {
   /// The SQL type of a partition key whose text no index can hold, such as an
   /// enum on Postgres; otherwise empty. `examine` finds it.
   std::string native_key_type{};
-  /// Its lease is `actor_lease` because none was set, so a host with a wrong
-  /// clock may take a longer one.
-  bool has_default_actor_lease = false;
 
-  /// The `poll_interval` of typed actors, unless another one is set.
-  static constexpr duration actor_poll_interval = 100ms;
-  /// Their `lease`, unless another one is set.
-  static constexpr duration actor_lease = 5s;
-
-  /// The lease in whole milliseconds, which makes the default 30 seconds.
+  /// The lease that is set, or else the default.
   [[nodiscard]] duration lease() const noexcept {
-    return std::chrono::floor<std::chrono::milliseconds>(settings.lease);
+    return settings.lease.value_or(has_waiting_callers ? 5s : 30s);
   }
 
-  /// Whether `adaptive_poll` applies.
+  /// The longest time between two polls: the one that is set, or the default.
+  [[nodiscard]] duration poll_interval() const noexcept {
+    return settings.poll_interval.value_or(has_waiting_callers ? 100ms
+                                                               : 1000ms);
+  }
+
+  /// Whether the queue polls sooner while jobs are likely.
   [[nodiscard]] bool polls_adaptively() const noexcept {
-    return settings.adaptive_poll
-           && settings.poll_interval
-                == (has_waiting_callers ? actor_poll_interval : 1s);
+    return !settings.poll_interval;
   }
 
   /// Whether a row keeps its session from the claim to the commit.

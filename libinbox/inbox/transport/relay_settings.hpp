@@ -31,11 +31,11 @@ struct relay_settings {
   std::string cloudevents_prefix{};
   /// Debezium's table: the header that carries the column `type`, if any.
   std::string type_header{};
-  duration poll_interval = 1s; ///< how often an idle relay checks its table
+  /// See `subscription_settings::poll_interval`.
+  std::optional<duration> poll_interval{};
   /// How long the records of a relay that crashed wait; 30 s by default. The
   /// table needs a `locked_until` column.
   std::optional<duration> lease{};
-  bool adaptive_poll = true; ///< see `subscription_settings::adaptive_poll`
 };
 
 /// The topic for a message's name; see `relay_settings::topic`.

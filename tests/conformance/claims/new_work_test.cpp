@@ -195,7 +195,7 @@ CONFORMANCE("W-2", "nobody listens without a spare connection or with a poll tha
     s.stop(served);
   };
   check({.poll_interval = 50ms});
-  check({.adaptive_poll = false});
+  check({.poll_interval = 1s});
   s.sessions = 3;
   check({});
 }
@@ -208,7 +208,7 @@ CONFORMANCE("W-2", "the library notifies after its commits, except for its own q
   unbox(served.enqueue("emails", new_row{.group = "letters"}));
   CAF_CHECK_EQUAL(unbox(ear->wait(10s)).at(0).payload, "letters");
   auto silent = s.make_pool();
-  silent.auto_notify = false;
+  silent.listen_notify = false;
   unbox(enqueue(silent, s.queue({}, "silent")));
   unbox(enqueue(s.make_pool(), s.queue({}, "parcels")));
   CAF_CHECK_EQUAL(unbox(ear->wait(10s)).at(0).payload, "parcels");

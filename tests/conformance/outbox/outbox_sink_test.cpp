@@ -301,7 +301,7 @@ CAF_TEST(a rejected message stops the service if the settings ask for it) {
   s.leave("huge");
   const auto broker = std::make_shared<scripted_sink>(
     [](const outgoing&) { return send_status::rejected; });
-  auto box = s.make_outbox({.sink_unsent = unsent::fail});
+  auto box = s.make_outbox({.unsent = unsent::fail});
   auto& relay = start_relay(s, box.relay_to(broker));
   INBOX_UNTIL(s, s.logged("the handler failed") > 0);
   CAF_CHECK(!relay.stop());

@@ -69,7 +69,7 @@ CAF_TEST(the command line can turn each flag off) {
                      "--inbox.queue.orders.no_fair_by_key"}};
   const auto database = unbox(host.options.database());
   CAF_CHECK(!database.prepared_statements && !database.wal);
-  CAF_CHECK(!database.listen_notify && !database.auto_notify);
+  CAF_CHECK(!database.listen_notify.value());
   subscription_settings by_key;
   by_key.ordered_by_key = by_key.fair_by_key = true;
   const auto orders = unbox(host.options.queue("orders", by_key));

@@ -8,13 +8,13 @@ expected<std::shared_ptr<database_client>>
 database_client::of(const pool& source, const std::string& shard) {
   if (!source.to)
     return std::unexpected(source.to.error());
-  using pool_key = std::tuple<const database*, bool, bool, std::string>;
+  using pool_key
+    = std::tuple<const database*, std::optional<bool>, std::string>;
   static std::mutex mutex;
   static std::map<pool_key, std::weak_ptr<database_client>> clients;
   const std::lock_guard lock{mutex};
   std::erase_if(clients, [](const auto& one) { return one.second.expired(); });
-  auto& known = clients[{source.to->get(), source.listen_notify,
-                         source.auto_notify, shard}];
+  auto& known = clients[{source.to->get(), source.listen_notify, shard}];
   auto client = known.lock();
   if (!client || client->is_broken_)
     known = client = std::make_shared<database_client>(source);

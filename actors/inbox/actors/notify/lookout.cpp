@@ -53,7 +53,7 @@ private:
     for (const auto& queue : settings_.queues) {
       const auto& of = queue.statements->of();
       statements.push_back(queue.statements);
-      plan_.add(of.settings.poll_interval, of.polls_adaptively());
+      plan_.add(of.poll_interval(), of.polls_adaptively());
       queue.watch->is_kept = true;
     }
     probe_ = std::make_shared<metered_probe>(metered_probe{

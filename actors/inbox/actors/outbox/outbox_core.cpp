@@ -42,12 +42,6 @@ void outbox_core::use_sink(shared_sink target) {
   settings_.sink = std::move(target);
   settings_.relay = true;
   settings_.when = processed::when_sent;
-  // A message is recorded without asking the sink, so one that it rejects would
-  // stop the service again at every start.
-  if (settings_.sink_unsent)
-    settings_.unsent = *settings_.sink_unsent;
-  else if (settings_.unsent == unsent::fail)
-    settings_.unsent = unsent::set_aside;
 }
 
 void outbox_core::relay_to(expected<shared_sink> target) {

@@ -228,10 +228,10 @@ subscription_settings relayed(const table& records,
   s.prefetch = s.workers == 1 ? s.batch : 2 * s.workers * s.batch;
   s.ordered_by_key = relays_in_order(records, how, how.sink != nullptr);
   s.poll_interval = options.poll_interval;
-  s.adaptive_poll = options.adaptive_poll;
-  s.lease = options.lease.value_or(s.lease);
+  s.lease = options.lease;
   s.timeout = duration::zero(); // a sink has its own
-  s.on_decode_failure = s.on_failure = policy_of(how.unsent);
+  s.on_decode_failure = s.on_failure = policy_of(
+    resend_policy{how}.on_rejection());
   s.on_error = {on(errc::busy, retry_by(message_backoff))};
   return s;
 }

@@ -17,7 +17,8 @@ enum class send_verdict : std::uint8_t {
 class resend_policy {
 public:
   explicit resend_policy(const outbox_settings& settings)
-    : when_{settings.when}, unsent_{settings.unsent} {}
+    : when_{settings.when},
+      unsent_{settings.unsent.value_or(default_for(settings))} {}
 
   /// An error is transient unless it is known to be about the message.
   static send_verdict judge(const expected<void>& result) noexcept;
@@ -37,6 +38,12 @@ public:
   unsent on_rejection() const noexcept { return unsent_; }
 
 private:
+  /// A message is recorded without asking the sink, so one that it rejects
+  /// would stop the service again at every start.
+  static unsent default_for(const outbox_settings& settings) noexcept {
+    return settings.sink ? unsent::set_aside : unsent::fail;
+  }
+
   processed when_;
   unsent unsent_;
 };

@@ -174,7 +174,7 @@ claimer_settings queue_runtime::claiming(const queue_settings& settings,
   const auto surveyor = std::make_shared<claim_surveyor>(
     settings.database, statements_, settings.clock);
   return {.queue = of().name,
-          .loop = {.poll_interval = of().settings.poll_interval,
+          .loop = {.poll_interval = of().poll_interval(),
                    .most = most,
                    .allowed = allowed},
           .marks = !of().keeps_session() && statements_->has_marked_claims(),

@@ -167,7 +167,7 @@ private:
   ///          before the next poll gets a wake of its own.
   bool comes_back(const settlement& end) {
     if (is_delayed(end.what) && !is_draining_
-        && end.delay < of().settings.poll_interval) {
+        && end.delay < of().poll_interval()) {
       const auto due = now() + end.delay;
       wakes_.insert(due - due.time_since_epoch() % wake_step + wake_step);
     }

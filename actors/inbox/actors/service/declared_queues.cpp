@@ -146,7 +146,7 @@ std::uint32_t declared_queues::pool_size() const {
 
 bool declared_queues::spares_listener() const {
   // A custom database that wraps Postgres may have no listener.
-  if (!pool_.auto_notify || pool_.listen_notify || !(*pool_.to)->listen())
+  if (pool_.listen_notify.has_value() || !(*pool_.to)->listen())
     return false;
   const bool is_wanted = std::ranges::any_of(queues_, [](const auto& declared) {
     return declared.queue.polls_adaptively();
@@ -176,11 +176,11 @@ declared_queues::connections(std::size_t pools) const {
       uses.push_back(
         {.count = 1, .purpose = "for the limits of \"" + name + "\""});
   }
-  if (pool_.listen_notify)
+  if (pool_.notifies_always())
     uses.push_back({.count = 1, .purpose = "for notifications"});
   if (const auto shards = static_cast<std::uint32_t>(pools - 1); shards > 0)
     uses.push_back(
-      {.count = shards * (pool_size() + (pool_.listen_notify ? 1 : 0)),
+      {.count = shards * (pool_size() + (pool_.notifies_always() ? 1 : 0)),
        .purpose = "for " + std::to_string(shards) + " distributed schemas"});
   return uses;
 }

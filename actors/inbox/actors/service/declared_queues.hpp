@@ -41,7 +41,7 @@ public:
 
   /// The size of the pool, which may be larger than the one asked for.
   std::uint32_t pool_size() const;
-  /// Whether one of those connections listens; see `pool::auto_notify`.
+  /// Whether one of those connections listens; see `pool::listen_notify`.
   bool spares_listener() const;
   /// The workers that keep a connection while their job runs.
   [[nodiscard]] std::uint32_t holders() const;

@@ -63,7 +63,7 @@ void queue_set::declare_signal_routers() {
 
 expected<void> queue_set::start() {
   log_notes();
-  const bool listens = declared_.source().listen_notify;
+  const bool listens = declared_.source().notifies_always();
   notifier_ = writer_->start_notifying(
     {.source = declared_.source(),
      .log = context_.settings.log,

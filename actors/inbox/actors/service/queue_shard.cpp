@@ -24,7 +24,7 @@ check_channels(const pool& source,
                const std::vector<shared_statements>& statements) {
   for (const auto& queue : statements)
     if (auto channel = (*source.to)->speaks().channel(queue->description());
-        !channel && source.listen_notify)
+        !channel && source.notifies_always())
       return std::unexpected(
         std::move(channel.error()).in_subscription(queue->of().name));
   return {};
@@ -126,8 +126,8 @@ void queue_shard::start_lookouts() {
     auto polled = queue->polled();
     const auto& of = queue->of();
     if (!polled
-        || (!source_.listen_notify && !of.polls_adaptively()
-            && of.settings.poll_interval < context_.settings.control_interval))
+        || (!source_.notifies_always() && !of.polls_adaptively()
+            && of.poll_interval() < context_.settings.control_interval))
       continue;
     auto& of_table = tables[of.description.name().qualified()];
     if (of_table.size() == store::shared_probe::max_queues)
@@ -171,12 +171,12 @@ void queue_shard::listen(const store::notifier& sender) {
   settings.database = *source_.to;
   settings.on_death = context_.on_death;
   settings.own = sender.own();
-  if (source_.listen_notify)
+  if (source_.notifies_always())
     settings.log = context_.settings.log;
   for (const auto* queue : queues) {
     const auto& of = queue->of();
     const auto channel = (*source_.to)->speaks().channel(of.description);
-    if (!channel || (!source_.listen_notify && !of.polls_adaptively()))
+    if (!channel || (!source_.notifies_always() && !of.polls_adaptively()))
       continue;
     const bool has_groups = of.description.has(column_role::group);
     settings.channels.add(*channel, has_groups ? std::optional{of.group()}

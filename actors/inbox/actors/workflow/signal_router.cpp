@@ -256,34 +256,38 @@ expected<subscription>
 signals_queue_beside(const subscription& workflows,
                      std::span<const subscription> served) {
   const auto& table = workflows.description.name();
-  subscription_settings settings{
-    .workers = 2,
-    .batch = 128,
-    .poll_interval = workflows.settings.poll_interval,
-    .lease = workflows.settings.lease,
-    .ordered_by_key = true};
-  bool has_default_actor_lease = workflows.has_default_actor_lease;
+  const auto pace = [](const subscription* queue) {
+    return std::pair{queue->poll_interval(), !queue->polls_adaptively()};
+  };
+  // It polls as the most eager receiver does, and has the shortest lease of an
+  // actor.
+  const auto* eager = &workflows;
+  const auto* briefest = &workflows;
+  bool has_actors = workflows.has_waiting_callers;
   for (const auto& queue : served) {
     if (!queue.runs_workflows || queue.description.name() != table)
       continue;
-    settings.poll_interval = std::min(settings.poll_interval,
-                                      queue.settings.poll_interval);
-    settings.adaptive_poll &= queue.settings.adaptive_poll;
-    if (!queue.has_waiting_callers)
-      continue;
-    // Each send of a typed actor is a job here, and holds up its receiver.
-    settings.keep_finished = 1h;
-    if (queue.settings.lease < settings.lease) {
-      settings.lease = queue.settings.lease;
-      has_default_actor_lease = queue.has_default_actor_lease;
-    }
+    if (pace(&queue) < pace(eager))
+      eager = &queue;
+    if (queue.has_waiting_callers && queue.lease() < briefest->lease())
+      briefest = &queue;
+    has_actors = has_actors || queue.has_waiting_callers;
   }
+  subscription_settings settings{.workers = 2,
+                                 .batch = 128,
+                                 .poll_interval = eager->settings.poll_interval,
+                                 .lease = briefest->has_waiting_callers
+                                            ? briefest->settings.lease
+                                            : briefest->lease(),
+                                 .ordered_by_key = true};
+  // Each send of a typed actor is a job here, and holds up its receiver.
+  if (has_actors)
+    settings.keep_finished = 1h;
   auto signals = standard_queue(std::string{signals_queue}, settings,
                                 table.qualified());
   if (!signals)
     return signals;
-  signals->has_default_actor_lease = has_default_actor_lease;
-  signals->has_waiting_callers = settings.keep_finished.has_value();
+  signals->has_waiting_callers = has_actors;
   signals->description = signals->description.with_deferred_payloads();
   return signals;
 }

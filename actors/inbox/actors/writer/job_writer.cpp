@@ -59,8 +59,8 @@ expected<void> job_writer::may_write() const {
 
 std::shared_ptr<store::notifier>
 job_writer::start_notifying(store::notifier::settings settings) {
-  const auto purpose = settings.source.listen_notify ? loan_purpose::other
-                                                     : loan_purpose::spare;
+  const auto purpose = settings.source.notifies_always() ? loan_purpose::other
+                                                         : loan_purpose::spare;
   settings.run_later = [purpose, main = pool_,
                         shards = shards_](const table_name& jobs,
                                           duration delay, session_job task) {

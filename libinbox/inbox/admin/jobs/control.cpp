@@ -178,7 +178,7 @@ expected<std::string> admin::ddl(const subscription& queue,
       for (const auto& statement :
            store::rates_ddl(sql, queue.description.name()))
         text += statement + ";\n";
-    if (pool_.listen_notify)
+    if (pool_.notifies_always())
       text += sql.announcing_trigger(queue.description);
     if (with_control)
       text += control_table{sql, queue.description.name()}.ddl() + "\n";

@@ -45,7 +45,7 @@ void notifier::notify(connection& database, const subscription& queue,
   const auto& jobs = queue.description;
   if (!select(jobs.name(), added))
     return;
-  if (!settings_.source.listen_notify || !settings_.run_later)
+  if (!settings_.source.notifies_always() || !settings_.run_later)
     return send(database, jobs, added);
   if (!try_direct(jobs.name()))
     return defer(jobs.name(), added);
@@ -67,18 +67,18 @@ void notifier::notify_later(added_rows added) {
   const auto is_beside = [&added](const shared_statements& queue) {
     return queue->description().name() == added.to;
   };
-  if ((settings_.source.listen_notify
+  if ((settings_.source.notifies_always()
        || std::ranges::any_of(settings_.served, is_beside))
       && select(added.to, added.groups))
     defer(added.to, added.groups);
 }
 
-/// Under `auto_notify`, removes the groups that are served here, and charges
-/// the budget. @returns whether to notify the others.
+/// If `listen_notify` is unset, removes the groups that are served here, and
+/// charges the budget. @returns whether to notify the others.
 bool notifier::select(const table_name& jobs, groups& added) const {
   const auto& source = settings_.source;
-  if (source.listen_notify || !source.auto_notify)
-    return source.listen_notify && !added.empty();
+  if (source.listen_notify.has_value())
+    return source.notifies_always() && !added.empty();
   for (const auto& queue : settings_.served) {
     if (queue->description().name() != jobs)
       continue;
@@ -94,12 +94,12 @@ bool notifier::select(const table_name& jobs, groups& added) const {
 void notifier::send(connection& database, const table& jobs,
                     const groups& added) const {
   const auto& source = settings_.source;
-  const auto sent = send_within(source.listen_notify ? 1s : 0s, database, sql(),
-                                jobs, added);
+  const auto sent = send_within(source.notifies_always() ? 1s : 0s, database,
+                                sql(), jobs, added);
   if (sent)
     return;
   warn(jobs, sent.error());
-  if (!source.listen_notify && !database.is_lost())
+  if (!source.notifies_always() && !database.is_lost())
     room_of(source).on_notify_failure(
       jobs.name().qualified(), sent.error().code(), instant::clock::now());
 }
@@ -163,7 +163,7 @@ void notifier::flush(table_state& state, connection* database,
 
 std::vector<table> notifier::unsent() const {
   std::vector<table> tables;
-  if (!settings_.source.listen_notify || settings_.interval > 0s)
+  if (!settings_.source.notifies_always() || settings_.interval > 0s)
     return tables;
   const std::scoped_lock lock{mutex_};
   for (const auto& [name, state] : tables_)
@@ -173,7 +173,7 @@ std::vector<table> notifier::unsent() const {
 }
 
 void notifier::warn(const table& jobs, const failure& why) const {
-  if (settings_.source.listen_notify && settings_.log)
+  if (settings_.source.notifies_always() && settings_.log)
     settings_.log(
       {.level = log_level::warning,
        .text

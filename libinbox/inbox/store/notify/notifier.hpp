@@ -17,7 +17,7 @@ namespace inbox::store {
 /// commit, so an error costs no job. Thread-safe.
 ///
 /// NOTIFY takes one lock for the whole server, and a caller's connection waits
-/// only 5 ms for it. After that, `pool::auto_notify` leaves the jobs to the
+/// only 5 ms for it. After that, the default leaves the jobs to the
 /// probe, and `pool::listen_notify` sends the notification later.
 class notifier : public std::enable_shared_from_this<notifier> {
 public:

@@ -27,7 +27,7 @@ public:
   /// @returns that refusal, while optional connections have to stay closed.
   [[nodiscard]] expected<void> check_connections(instant now) const;
 
-  /// Limits what `pool::auto_notify` sends, because notifications commit one at
+  /// Limits what is sent by default, because notifications commit one at
   /// a time. Probes find the jobs for which none is sent.
   [[nodiscard]] bool take_notification(const std::string& table, instant now);
   /// Pauses, because each error costs time and a line in the server's log.

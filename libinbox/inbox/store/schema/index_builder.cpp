@@ -90,7 +90,7 @@ private:
       return conclude(run->step(), result ? *result : run->finish());
     if (!had_lock && locked.error().code() == errc::busy)
       return refuse(errc::busy,
-                    "another process" + " is changing the table's indexes");
+                    "another process is changing the table's indexes");
     return locked;
   }
 

@@ -92,7 +92,7 @@ public:
     : server{shop.make_pool(),
              {.log = [this](const log_entry& entry) { keep(entry); },
               .clock = [&shop] { return host_now() + shop.ahead.load(); }}} {
-    if (settings.poll_interval == subscription_settings{}.poll_interval)
+    if (!settings.poll_interval)
       settings.poll_interval = 50ms;
     if (settings.on_failure == subscription_settings{}.on_failure)
       settings.on_failure = retry_by(fixed{.wait = 1ms});

@@ -18,7 +18,7 @@ namespace inbox::test {
 struct reach {
   std::uint32_t sessions = 8;
   session_settings how_connected{};
-  bool listen_notify = false;
+  std::optional<bool> listen_notify{};
   bool prepared_statements = true; ///< (Postgres)
   /// Settings of their sessions, "name=value" (Postgres).
   std::vector<std::string> session_options{};

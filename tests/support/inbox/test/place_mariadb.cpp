@@ -116,7 +116,7 @@ public:
   inbox::pool make_pool(const reach& with) const override {
     auto over = mysql::pool(with.other_url.value_or(url_),
                             {with.sessions, with.how_connected});
-    over.listen_notify = with.listen_notify;
+    over.listen_notify = with.listen_notify.value_or(false);
     return over;
   }
 

@@ -90,7 +90,7 @@ public:
     s.sessions = with.how_connected;
     auto over = inbox::sqlite::pool(with.other_url.value_or(url()),
                                     std::move(s));
-    over.listen_notify = with.listen_notify;
+    over.listen_notify = with.listen_notify.value_or(false);
     return over;
   }
 

@@ -189,7 +189,7 @@ void scripted_connection::extend_all(
       continue;
     }
     auto& r = in.at(*e.id.view().as_integer());
-    r.locked_until = lease_end(now, table_->of_->of().settings.lease);
+    r.locked_until = lease_end(now, table_->of_->of().lease());
     to.extensions.push_back(
       {e.delivery, settled::how::done, {}, token{*r.locked_until, r.attempt}});
   }
@@ -206,7 +206,7 @@ scripted_connection::claim(const claim_order& order, time_point now,
   std::swap(in, table_->rows_);
   const bool lease = table_->of_->description().kind() == form::lease;
   if (lease)
-    c.locked_until = lease_end(now, table_->of_->of().settings.lease);
+    c.locked_until = lease_end(now, table_->of_->of().lease());
   for (const auto id : ids)
     if (lease) {
       in.at(id).locked_until = c.locked_until;

@@ -23,7 +23,7 @@ struct fixture : test::supervisor_log, test::settler_log, test::actor_fixture {
   /// Rows claimed now.
   void claim(std::int64_t first, std::int64_t last) {
     hold h{{}, steady()};
-    const token held{lease_end(wall()(), of->of().settings.lease), 2};
+    const token held{lease_end(wall()(), of->of().lease()), 2};
     for (auto id = first; id <= last; ++id) {
       table->insert(
         {.id = id, .attempt = 2, .locked_until = held.locked_until});

@@ -22,7 +22,7 @@ struct fixture : test::supervisor_log, test::actor_fixture {
 
   /// A row claimed before the test and the settlement that ends it.
   settlement held_row(std::int64_t id, event what = event::ack) {
-    const token held{lease_end(wall()(), of->of().settings.lease), 2};
+    const token held{lease_end(wall()(), of->of().lease()), 2};
     table->insert({.id = id, .attempt = 2, .locked_until = held.locked_until});
     return {.what = what,
             .delivery = static_cast<delivery_number>(id),
@@ -249,13 +249,13 @@ CAF_TEST(after a lock has outlasted one batch the next ones wait less) {
 
 CAF_TEST(slow round trips do not keep a locked job from its leaseholder) {
   CAF_CHECK_GREATER(trips_until_kept(1, 1ms), 1);
-  CAF_CHECK_EQUAL(trips_until_kept(2, of->of().settings.lease / 5), 1);
+  CAF_CHECK_EQUAL(trips_until_kept(2, of->of().lease() / 5), 1);
 }
 
 CAF_TEST(B33 a passing failure is tried again until the lease ends) {
   table->fail_trips(failure{errc::busy, "the database is locked"});
   settle({held_row(1)});
-  serve(of->of().settings.lease + 5s);
+  serve(of->of().lease() + 5s);
   CAF_CHECK(how(0) == settled::how::failed);
   const auto tries = table->trips().size();
   CAF_MESSAGE("tries within one lease: " << tries);

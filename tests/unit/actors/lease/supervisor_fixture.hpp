@@ -131,7 +131,7 @@ struct supervisor_fixture : claimer_log, holder_log, actor_fixture {
                    wall()(),
                    {}};
     if (lease)
-      c.locked_until = lease_end(wall()(), of->of().settings.lease);
+      c.locked_until = lease_end(wall()(), of->of().lease());
     send(work, actors::arrived{std::move(c), steady()});
   }
 

@@ -45,9 +45,10 @@ expected<configuration> parse(const std::string& text) {
 std::string told(const configuration& c) {
   const auto& how = c.queues.at(0).queue.settings;
   std::ostringstream out;
-  out << c.database.pool << c.database.listen_notify << c.database.wal
-      << c.queues[0].queue.group() << how.workers << '/' << how.batch << '/'
-      << how.prefetch << to_string(how.poll_interval)
+  out << c.database.pool << c.database.listen_notify.value_or(false)
+      << c.database.wal << c.queues[0].queue.group() << how.workers << '/'
+      << how.batch << '/' << how.prefetch
+      << to_string(c.queues[0].queue.poll_interval())
       << to_string(c.queues[0].queue.lease()) << to_string(how.timeout)
       << to_string(how.drain_timeout);
   return out.str();

@@ -68,7 +68,7 @@ payload = "p"
 )"));
   CAF_CHECK_EQUAL(c.database.url, "postgres://app:s3cret@/db");
   CAF_CHECK_EQUAL(c.database.pool, 3u);
-  CAF_CHECK(c.database.listen_notify);
+  CAF_CHECK(c.database.listen_notify.value());
   CAF_CHECK(c.database.wal);
   CAF_CHECK_EQUAL(c.database.where, "jobs.toml:2");
   CAF_REQUIRE_EQUAL(c.queues.size(), 2u);

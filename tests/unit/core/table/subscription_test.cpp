@@ -144,7 +144,7 @@ CAF_TEST(C-017 a setting out of its range or without its column is refused) {
      "lease is 999ms; it must be between 1s and 3650d"},
     {emails(everything, [](auto& s) { s.timeout = -1s; }),
      "timeout is -1s; it must be between 0s and 3650d"},
-    {emails(groupless, [](auto& s) { s.lease = 10s; }),
+    {emails(groupless, [](auto& s) { s.lease = 30s; }),
      "lease is set and no column of the table has the role locked_until; "
      "remove lease or name the column"},
     {emails(groupless, [](auto& s) { s.group = "other"; }),
