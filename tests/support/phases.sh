@@ -8,6 +8,12 @@ phase() {
   { time "${@:2}" 2>&3; } 3>&2 2>>"${phases:?}"
 }
 
+# quietly COMMAND...: prints the output only if the command fails, and leaves it in
+# the folder $reports.
+quietly() {
+  "$@" >"${reports:?}/output" 2>&1 || { cat "$reports/output"; return 1; }
+}
+
 # record_server NAME PID_FILE: records the CPU time of a running server so far.
 record_server() {
   awk -v name="$1" -v ticks="$(getconf CLK_TCK)" \

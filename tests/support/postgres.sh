@@ -67,7 +67,7 @@ listen_addresses = '127.0.0.1'
 fsync = off
 synchronous_commit = off
 full_page_writes = off
-max_connections = 100
+max_connections = 200
 log_min_messages = fatal
 password_encryption = scram-sha-256
 CONF
