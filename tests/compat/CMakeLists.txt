@@ -1,5 +1,5 @@
 # What each release offered still works with the installed package.
-set(releases 1eba503 3c8a5c5 a966f43b c38fb624 0ae25de7 a76fbd40)
+set(releases 1eba503 3c8a5c5 a966f43b c38fb624 0ae25de7 a76fbd40 e29676c8)
 list(GET releases -1 newest)
 
 inbox_suites(compat_aliases SOURCES aliases_test.cpp LINK inbox::actors

@@ -9,6 +9,9 @@
 //   standard CONFIG calls    runs the due actors of calls.hpp; prints logs
 //   standard CONFIG mail     sends them mail that belongs to a trace
 //   standard CONFIG monitor  serves them, with their metrics on the port PORT
+//   standard CONFIG repairs  runs the due actors of repairs.hpp; prints logs
+//   standard CONFIG queue    leaves mail for them in inbox.signals
+//   standard CONFIG request  adds jobs with request keys, and prints their ids
 //   standard CONFIG record   adds a record to the outbox "shipments"
 
 #include <algorithm>
@@ -17,19 +20,15 @@
 #include <string>
 #include <vector>
 
+#include "calls.hpp"
 #include "durable.hpp"
 #include "inbox/any/by_url.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/monitor/monitor.hpp"
 #include "inbox/settings.hpp"
-#include "inbox/version.hpp"
 #include "inbox/workflow.hpp"
+#include "repairs.hpp"
 #include "typed.hpp"
-
-#if INBOX_VERSION >= 400
-#define STANDARD_HAS_CALLS
-#include "calls.hpp"
-#endif
 
 using namespace std::chrono_literals;
 
@@ -67,6 +66,11 @@ inbox::workflow<std::string> fulfil(std::string order, inbox::steps& s) {
   co_return order == "failed" ? key : result;
 }
 
+inbox::subscription requests_beside(const inbox::subscription& queue) {
+  return {
+    .name = "inbox.signals", .description = queue.description, .settings = {}};
+}
+
 /// Runs the service until each of these queues in turn has nothing to do.
 void run_until_idle(inbox::service& service, const inbox::pool& pool,
                     const std::vector<inbox::subscription>& queues) {
@@ -92,21 +96,16 @@ void serve_durable(const inbox::pool& pool,
                    const inbox::configuration& config) {
   const auto& sagas = config.find("sagas")->queue;
   const auto& carts = config.find("carts")->queue;
-  const inbox::subscription requests{
-    .name = "inbox.signals", .description = carts.description, .settings = {}};
   inbox::service service{pool};
   service.serve(sagas, inbox::workflow_handler{restarting::saga});
   service.serve(carts, inbox::workflow_handler{restarting::cart});
   // Requests come first, because they make workflows due.
-  run_until_idle(service, pool, {requests, sagas, carts});
+  run_until_idle(service, pool, {requests_beside(carts), sagas, carts});
 }
 
 void serve_typed(const inbox::pool& pool) {
   const auto wallets = inbox::or_exit(typed::wallets.to_subscription());
-  std::vector<inbox::subscription> queues{{.name = "inbox.signals",
-                                           .description = wallets.description,
-                                           .settings = {}},
-                                          wallets};
+  std::vector queues{requests_beside(wallets), wallets};
   inbox::service service{pool};
   service.serve(typed::wallets);
   if (!typed::is_recording()) {
@@ -128,12 +127,19 @@ void answer_requests(const inbox::pool& pool) {
   inbox::or_exit(service.run());
 }
 
-#ifdef STANDARD_HAS_CALLS
-
 template <class Number>
 Number number_in(const char* variable) {
   const char* text = secure_getenv(variable);
   return static_cast<Number>(std::stoul(text != nullptr ? text : "0"));
+}
+
+template <class Actors>
+void print_logs(const inbox::pool& pool, const std::vector<Actors>& served) {
+  inbox::admin admin{pool};
+  for (const auto& actors : served)
+    for (const auto& actor : inbox::or_exit(actors.list(admin)))
+      std::cout << actors.to_subscription()->name << '/' << actor.key << ' '
+                << inbox::or_exit(actor.state).log << '\n';
 }
 
 /// The variable LEDGER_VERSION has the version that the ledgers declare.
@@ -142,10 +148,7 @@ void serve_calls(const inbox::pool& pool, const inbox::subscription& visits) {
     calls::desks, calls::ledgers(number_in<std::uint32_t>("LEDGER_VERSION"))};
   if (!typed::is_recording())
     served.push_back(calls::annexes);
-  std::vector<inbox::subscription> queues{{.name = "inbox.signals",
-                                           .description = visits.description,
-                                           .settings = {}},
-                                          visits};
+  std::vector queues{requests_beside(visits), visits};
   inbox::service service{pool};
   service.serve(visits, inbox::workflow_handler{calls::visit});
   for (const auto& actors : served) {
@@ -153,11 +156,7 @@ void serve_calls(const inbox::pool& pool, const inbox::subscription& visits) {
     queues.push_back(inbox::or_exit(actors.to_subscription()));
   }
   run_until_idle(service, pool, queues);
-  inbox::admin admin{pool};
-  for (const auto& actors : served)
-    for (const auto& actor : inbox::or_exit(actors.list(admin)))
-      std::cout << actors.to_subscription()->name << '/' << actor.key << ' '
-                << inbox::or_exit(actor.state).log << '\n';
+  print_logs(pool, served);
 }
 
 void serve_metrics(const inbox::pool& pool) {
@@ -188,7 +187,58 @@ void send_mail(const inbox::pool& pool) {
   inbox::or_exit(service.run());
 }
 
-#endif
+/// The configuration gives the actors a pause of one day before a retry.
+void serve_repairs(const inbox::pool& pool,
+                   const inbox::configuration& config) {
+  const auto& baskets = config.find("baskets")->queue;
+  const std::vector served{repairs::tills, repairs::booths};
+  std::vector queues{requests_beside(baskets), baskets};
+  inbox::service service{pool};
+  service.serve(baskets, inbox::workflow_handler{restarting::cart});
+  for (const auto& actors : served) {
+    service.serve(actors, baskets.settings);
+    queues.push_back(inbox::or_exit(actors.to_subscription()));
+  }
+  run_until_idle(service, pool, queues);
+  print_logs(pool, served);
+}
+
+/// A job's follow-ups stay in inbox.signals: this service delivers no mail.
+void queue_mail(const inbox::pool& pool) {
+  inbox::admin admin{pool};
+  const inbox::job_queue<std::string> notices{"notices"};
+  inbox::or_exit(notices.enqueue(admin, "waiting"));
+  inbox::service service{pool};
+  service.serve(notices, [&service](const std::string& key) {
+    service.drain();
+    return inbox::ack()
+      .then(repairs::tills, key, calls::note{"second"})
+      .then(repairs::tills, key, calls::note{"third"})
+      .then(repairs::tills, "new", calls::note{"Zoë"});
+  });
+  inbox::or_exit(service.run());
+}
+
+/// Prints the id of each job, and whether the request has added it. The list
+/// grows by one job after the recording.
+void request_jobs(const inbox::pool& pool) {
+  inbox::admin admin{pool};
+  const inbox::job_queue<std::string> checkouts{"checkouts"};
+  const auto print = [](const inbox::row_id& id) {
+    std::cout << id.view().to_display()
+              << (id.is_new() ? " new\n" : " known\n");
+  };
+  print(inbox::or_exit(
+    checkouts.enqueue(admin, "finished", {.request_key = "Zoë's cart"})));
+  print(inbox::or_exit(checkouts.enqueue(
+    admin, "delayed", {.delay = 24h, .request_key = "delayed"})));
+  std::vector<std::string> list{"first", "second"};
+  if (!typed::is_recording())
+    list.emplace_back("third");
+  std::ranges::for_each(inbox::or_exit(checkouts.enqueue_many(
+                          admin, list, {.request_key = "list"})),
+                        print);
+}
 
 void record(const inbox::pool& pool) {
   inbox::admin admin{pool};
@@ -205,8 +255,7 @@ void record(const inbox::pool& pool) {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    std::cerr << "usage: standard CONFIG "
-                 "serve|durable|typed|ask|calls|mail|monitor|record\n";
+    std::cerr << "usage: standard CONFIG ACTION\n";
     return 2;
   }
   const auto config = inbox::or_exit(inbox::read_configuration(argv[1]));
@@ -219,14 +268,18 @@ int main(int argc, char** argv) {
     serve_typed(pool);
   else if (std::string_view{argv[2]} == "ask")
     answer_requests(pool);
-#ifdef STANDARD_HAS_CALLS
   else if (std::string_view{argv[2]} == "calls")
     serve_calls(pool, config.find("visits")->queue);
   else if (std::string_view{argv[2]} == "mail")
     send_mail(pool);
   else if (std::string_view{argv[2]} == "monitor")
     serve_metrics(pool);
-#endif
+  else if (std::string_view{argv[2]} == "repairs")
+    serve_repairs(pool, config);
+  else if (std::string_view{argv[2]} == "queue")
+    queue_mail(pool);
+  else if (std::string_view{argv[2]} == "request")
+    request_jobs(pool);
   else
     serve(pool, config.find("orders")->queue);
 }

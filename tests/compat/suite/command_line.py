@@ -39,6 +39,9 @@ def observe_help(system, command=()):
 def observe_command(system, line):
     words = [system.database.url if word == "$URL" else word
              for word in shlex.split(line)]
+    if words[-1] == "$ASIDE":
+        mail = system.json("actor", "mail", *words[-3:-1])["messages"]
+        words[-1] = mail[-1]["number"]
     if words[0] == "--config":
         system, words = system.with_config(words[1]), words[2:]
     result = system.inboxctl(*words, check=False)

@@ -5,7 +5,7 @@ The comments give the ids of the jobs.
 
 import json
 
-from . import record_calls, record_typed
+from . import record_calls, record_repairs, record_typed
 from .stored_durable import message
 
 
@@ -70,6 +70,8 @@ def write(system, release):
     write_mailboxes(system)
     if release.has("typed"):
         record_typed.write(system)
+    if release.has("repairs"):
+        record_repairs.write_actors(system)
     if release.has("calls"):
         record_calls.write(system)
     # No workflow runs from here on.
@@ -77,4 +79,6 @@ def write(system, release):
         "SELECT id FROM inbox_jobs WHERE unique_key = 'cancelled'"))
     write_requests(system)
     write_jobs(system)
+    if release.has("repairs"):
+        record_repairs.write_waiting_work(system)
     write_heartbeat(system)

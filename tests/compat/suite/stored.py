@@ -1,7 +1,7 @@
 """Today's inboxctl opens and serves the data that a release stored."""
 
-from . import (deployment, stored_calls, stored_durable, stored_standard,
-               stored_typed)
+from . import (deployment, stored_calls, stored_durable, stored_repairs,
+               stored_standard, stored_typed)
 from .deployment import READY, Delivery
 from .process import expect
 
@@ -136,6 +136,9 @@ def check(release, options):
         # with workflows takes the requests in inbox.signals.
         if release.has("durable"):
             with system.standard_tables() as standard:
+                stored_durable.check_heartbeat(standard)
+                if release.has("repairs"):
+                    stored_repairs.check(standard)
                 stored_durable.check(standard)
                 if release.has("typed"):
                     stored_typed.check(standard)

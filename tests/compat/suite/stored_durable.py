@@ -111,7 +111,6 @@ def check_expiry(system):
 
 
 def check(system):
-    check_heartbeat(system)
     check_resumed_steps(system)
     check_mailboxes(system)
     check_debounce(system)
