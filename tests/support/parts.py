@@ -19,10 +19,6 @@ PARTS = {
     "fault-run-postgres": Part("debug", 35, "faults/fault_run_long_postgres"),
     "fault-run-mariadb": Part("debug", 35, "faults/fault_run_long_mariadb"),
     "fault-run-sqlite": Part("debug", 35, "faults/fault_run_long_sqlite"),
-    "upgrade-newest": Part("debug", 30,
-                           "faults/fault_run_(upgrade|release)_a76fbd40"),
-    "upgrade-0ae25de7": Part("debug", 30,
-                             "faults/fault_run_(upgrade|release)_0ae25de7"),
     "upgrade": Part("debug", 30, "faults/fault_run_(upgrade|release)"),
     # tests/run gives it 100,000 seeds, which need an optimized build.
     "seeds": Part("release", 35, "simulation/"),
@@ -35,7 +31,7 @@ PARTS = {
                    "|apps/(completion|manual_page|inboxctl_results)"),
     "headers": Part("debug", 30, "package/headers_alone"),
     "package": Part("debug", 20, "package/"),
-    "compat": Part("debug", 30, "compat/"),
+    "compat": Part("debug", 15, "compat/"),
     "conformance": Part("debug", 20, "conformance/"),
     "features": Part("debug", 20, "features/"),
     # Together 10,000 seeds, which need an optimized build.

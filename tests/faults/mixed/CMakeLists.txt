@@ -27,16 +27,16 @@ foreach(database IN LISTS databases)
   inbox_fault_run(fault_run_long_${database} ${database} 1200 long)
 endforeach()
 
-foreach(commit IN ITEMS a966f43b c38fb624 0ae25de7 a76fbd40)
-  set(release "${CMAKE_CURRENT_BINARY_DIR}/${commit}")
-  add_test(NAME fault_run_release_${commit}
-    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release" ${commit} "${release}"
-    "-DCAF_DIR=${CAF_DIR}" "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
-  set_tests_properties(fault_run_release_${commit} PROPERTIES
-    FIXTURES_SETUP fault_run_${commit} TIMEOUT 3600 LABELS "compiles;faults;long" PROCESSORS 2)
-  foreach(database IN LISTS databases)
-    set(name fault_run_upgrade_${commit}_${database})
-    inbox_fault_run(${name} ${database} 120 long --release "${release}/bin")
-    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED fault_run_${commit})
-  endforeach()
+# The last release's programs run beside today's.
+set(commit e29676c8)
+set(release "${CMAKE_CURRENT_BINARY_DIR}/${commit}")
+add_test(NAME fault_run_release
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/build_release" ${commit} "${release}"
+  "-DCAF_DIR=${CAF_DIR}" "-DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER}")
+set_tests_properties(fault_run_release PROPERTIES
+  FIXTURES_SETUP fault_run_release TIMEOUT 3600 LABELS "compiles;faults;long" PROCESSORS 2)
+foreach(database IN LISTS databases)
+  set(name fault_run_upgrade_${database})
+  inbox_fault_run(${name} ${database} 120 long --release "${release}/bin")
+  set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED fault_run_release)
 endforeach()

@@ -18,8 +18,7 @@ from pathlib import Path
 from . import (bank, configuration, faults, front, operations, processes, rules,
                second_month, trips)
 from .history import History, Tables, read_events, record
-from .mistakes import (MISTAKES, NEWER_MISTAKES, lose_a_message,
-                       unnoticed_mistakes)
+from .mistakes import MISTAKES, unnoticed_mistakes
 from .servers import (DATABASES, Broker, Failure, pause, run, save_server_files,
                       save_server_logs, wait_until)
 
@@ -40,7 +39,7 @@ def read_options():
     parser.add_argument("--inboxctl", type=path,
                         default="build/debug/apps/inboxctl/inboxctl")
     parser.add_argument("--release", type=path, help=(
-        "COMMIT/bin of build_release; its programs then run beside today's"))
+        "FOLDER/bin of build_release; its programs then run beside today's"))
     parser.add_argument("--work", type=path, default="build/fault_run",
                         help="its subfolder 'last' is replaced")
     parser.add_argument("--seconds", type=int, default=1,
@@ -52,13 +51,13 @@ def read_options():
 
 
 def create_tables(database, builds):
-    """The oldest build creates the tables, and today's migrates them.
+    """A release's build creates the tables, and today's migrates them.
 
     Returns the time at which the schedules begin.
     """
-    build, release = builds[-1], builds[-1].get("release")
+    build = builds[-1]
     Path("inboxctl.toml").write_text(
-        configuration.configuration(database, release), encoding="utf-8")
+        configuration.configuration(database), encoding="utf-8")
     variables = {**os.environ, "FAULT_URL": database.url(database.ports),
                  "FAULT_BROKER": "redis://127.0.0.1", "FAULT_PROCESS": "setup"}
     for form in database.forms:
@@ -167,13 +166,9 @@ def cause_faults(options, database, builds):
     plans = (faults.plan_round(chance, database, number)
              for number in itertools.count())
     first = next(plans)
-    release = builds[-1].get("release")
-    has_old_release = configuration.is_before_0_4(release)
-    queues = [*configuration.standard_queues(release),
-              "reserve", "charge", "close",
+    queues = [*configuration.STANDARD_QUEUES, "reserve", "charge", "close",
               *configuration.described_queues(database.forms)]
     record("setup", database=options.database,
-           has_old_release=has_old_release,
            schedules_begin=create_tables(database, builds),
            faults=[fault.kind for series in first for fault in series],
            queues=[queue for queue in queues
@@ -187,22 +182,14 @@ def cause_faults(options, database, builds):
     injector = faults.Injector(database, broker, running)
     deadline = time.monotonic() + options.seconds
     url = database.url(database.ports)
-    month = None
-    if not has_old_release:
-        month = second_month.SecondMonth(builds[0], url)
+    month = second_month.SecondMonth(builds[0], url)
     for number, plan in enumerate(itertools.chain([first], plans)):
         if number % ROUNDS_PER_BURST == 0:
             Path("burst").touch()  # for one of the producers
         injector.run_round(plan)
         if time.monotonic() > deadline:
             break
-    if has_old_release and "accounts" in queues:
-        # The upgrade steps: a version is declared once the release is gone.
-        for name in processes.WORKERS:
-            injector.upgrade(name, builds[0]["workload"])
-        month = second_month.SecondMonth(builds[0], url)
-    if month:
-        running["bank"] = month.end()
+    running["bank"] = month.end()
     return running
 
 
@@ -234,16 +221,11 @@ def print_summary(history, tables):
           f"{rules.share_without_excuse(history):.0%}")
 
 
-def find_problems(history, tables, release):
-    checked, mistakes = rules.RULES + front.RULES, MISTAKES + front.MISTAKES
-    if "accounts" in configuration.standard_queues(release):
-        checked = (checked + rules.NEWER_RULES + bank.RULES + operations.RULES
-                   + second_month.RULES + trips.RULES)
-        mistakes = (mistakes + NEWER_MISTAKES + second_month.MISTAKES
-                    + trips.MISTAKES)
-    elif "carts" in configuration.standard_queues(release):
-        checked = checked + [rules.carts_balance]
-        mistakes = mistakes + [lose_a_message]
+def find_problems(history, tables):
+    checked = (rules.RULES + front.RULES + bank.RULES + operations.RULES
+               + second_month.RULES + trips.RULES)
+    mistakes = (MISTAKES + front.MISTAKES + second_month.MISTAKES
+                + trips.MISTAKES)
     broken = [f"{rule.__name__}: {text}" for rule in checked
               for text in itertools.islice(rule(history, tables), 5)]
     return broken or [*unnoticed_mistakes(history, tables, checked, mistakes)]
@@ -256,8 +238,7 @@ def main():
     builds = [{"workload": options.workload, "inboxctl": options.inboxctl}]
     if options.release:
         builds.append({"workload": options.release / "fault_workload",
-                       "inboxctl": options.release / "inboxctl",
-                       "release": options.release.parent.name})
+                       "inboxctl": options.release / "inboxctl"})
     work = options.work / "last"
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir(parents=True)
@@ -277,7 +258,7 @@ def main():
     print_summary(history, tables)
     problems = [f"the database has damaged its files: {text}"
                 for text in database.find_damage()]
-    problems += find_problems(history, tables, builds[-1].get("release"))
+    problems += find_problems(history, tables)
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:

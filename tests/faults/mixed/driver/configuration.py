@@ -17,29 +17,23 @@ COMMON = """workers = 3
 poll_interval = "200ms"
 backoff = { first = "100ms", cap = "1s" }
 """
+# Their own rules check that enough of their jobs ran.
+UNCOUNTED_QUEUES = ["carts", "accounts", "operated", "busy", "pieces",
+                    "commands"]
 STANDARD_QUEUES = {
     "plain": 'keep_finished = "5s"',
-    "booked": "",
+    "booked": "delete_when_done = true\nfair_by_key = true",
     "ordered": 'ordered_by_key = true\nkeep_finished = "5s"',
     "limited": f"most_at_once = {MOST_AT_ONCE}",
     "paced": f"most_a_minute = {60 * STARTS_A_SECOND}",
     "unique": "",
     "orders": "",
-    "parts": "",
+    "parts": "delete_when_done = true",
     "signals": "",
     "ticks": "",
-    "received": "ordered_by_key = true",
+    "received": "ordered_by_key = true\nfair_by_key = true",
     "program": f"exec = {PROGRAM}\nlong_running = true",
     "remote": f"exec = {PROGRAM}\nlong_running = true",
-}
-# Their own rules check that enough of their jobs ran.
-UNCOUNTED_QUEUES = ["carts", "accounts", "operated", "busy", "pieces",
-                    "commands"]
-# What a966f43b cannot run.
-NEWER_QUEUES = {
-    "booked": "delete_when_done = true\nfair_by_key = true",
-    "parts": "delete_when_done = true",
-    "received": "ordered_by_key = true\nfair_by_key = true",
     "fair": "fair_by_key = true",
     "debounced": "",
     "sales": "",
@@ -47,18 +41,6 @@ NEWER_QUEUES = {
     **dict.fromkeys(UNCOUNTED_QUEUES, ""),
 }
 FORMS = {"row_lock": "", "advisory": 'lock_key = "advisory-{account}"'}
-
-
-def is_before_0_4(release):
-    """These have no versions of actors, and let a row's lock spread."""
-    return release in ("a966f43b", "c38fb624", "0ae25de7")
-
-
-def standard_queues(release):
-    """Beside processes of a release, they have no setting that is newer."""
-    if release == "c38fb624":
-        return STANDARD_QUEUES | {"carts": ""}
-    return STANDARD_QUEUES | ({} if release == "a966f43b" else NEWER_QUEUES)
 
 
 def described_queues(forms):
@@ -81,12 +63,11 @@ generated = ["id", "due", "attempt"]
 """
 
 
-def configuration(database, release):
-    queues = standard_queues(release)
+def configuration(database):
     return "\n".join([
         '[database]\nurl = "${FAULT_URL}"', database.settings,
         f'[standard_table]\nlease = "{LEASE}s"\nmax_attempts = 1000', COMMON,
-        *(f"[queue.{name}]\n{text}" for name, text in queues.items()),
+        *(f"[queue.{name}]\n{text}" for name, text in STANDARD_QUEUES.items()),
         *(described_section(*queue)
           for queue in described_queues(database.forms).items()),
         '[outbox.received]\nurl = "${FAULT_BROKER}"',

@@ -3,7 +3,6 @@
 import concurrent.futures
 import dataclasses
 import errno
-import itertools
 import os
 import shutil
 import signal
@@ -110,13 +109,6 @@ class Injector:
 
     def drain(self, fault):
         self.running[fault.target].end(signal.SIGTERM, 0)
-
-    def upgrade(self, worker, program):
-        """From now on, the worker runs only that program."""
-        begun = time.monotonic()
-        self.running[worker].commands = itertools.repeat([program, "serve"])
-        self.running[worker].end(signal.SIGTERM, 0)
-        record("fault", kind="drain", target=worker, begun=begun)
 
     def kill_program(self, fault):
         """The program records the fault; see program.py."""

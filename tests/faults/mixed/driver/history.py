@@ -105,12 +105,6 @@ class History:
                     and e["target"] == run.process and e["time"] >= run.start),
                    default=math.inf)
 
-    def program_of(self, run):
-        """In an upgrade, this tells which release has run the handler."""
-        return next((e["program"] for e in reversed(self.events["launch"])
-                     if e["process"] == run.process and e["time"] <= run.start),
-                    None)
-
     def result_of(self, offer):
         """A producer that was killed has left its last result unknown."""
         return self.results.get(offer, {}).get("result", "unknown")

@@ -202,10 +202,9 @@ MISTAKES = [
     exceed_the_rate, keep_a_unique_job_waiting, keep_a_unique_key_taken,
     repeat_a_slot, skip_a_slot, leave_a_workflow_waiting, fail_a_child,
     repeat_a_job_during_a_drain, repeat_a_finished_job_after_a_kill,
-    crash_a_service, cause_no_fault, run_no_workflow]
-NEWER_MISTAKES = [swallow_the_last_request, run_a_stale_job, wait_for_a_backlog,
-                  lose_a_message, lose_a_follow_up, repeat_a_follow_up,
-                  *bank.MISTAKES, *operations.MISTAKES]
+    crash_a_service, cause_no_fault, run_no_workflow, swallow_the_last_request,
+    run_a_stale_job, wait_for_a_backlog, lose_a_message, lose_a_follow_up,
+    repeat_a_follow_up, *bank.MISTAKES, *operations.MISTAKES]
 
 
 def unnoticed_mistakes(history, tables, checked, mistakes):

@@ -8,7 +8,7 @@ import subprocess
 import threading
 from pathlib import Path
 
-from .configuration import described_queues, standard_queues
+from .configuration import STANDARD_QUEUES, described_queues
 from .history import record
 from .servers import free_port, pause
 
@@ -83,7 +83,6 @@ class Process:
         return log.rstrip().rpartition("\n")[2]
 
     def watch(self):
-        commands = self.commands
         while True:
             code = self.child.wait()
             expected, self.expected_exit = self.expected_exit, None
@@ -92,12 +91,9 @@ class Process:
             if not self.is_wanted:
                 return
             pause(0.3)
-            # A failed start must not change which versions meet. An upgrade
-            # replaces the commands.
-            is_retry = expected is None and commands is self.commands
-            commands = self.commands
+            # A failed start must not change which versions meet.
             self.child = self.launch(
-                self.child.args if is_retry else next(commands))
+                self.child.args if expected is None else next(self.commands))
 
     def end(self, number, expected_exit):
         child = self.child
@@ -112,8 +108,8 @@ class Process:
             child.kill()
 
 
-def queues_of(worker, database, release):
-    names = [name for name in standard_queues(release)
+def queues_of(worker, database):
+    names = [name for name in STANDARD_QUEUES
              if name not in ("program", "remote", "sales")]
     names += described_queues(database.forms)
     if database.ports or worker == WORKERS[0]:
@@ -135,8 +131,7 @@ def start_all(builds, database, broker, seed):
         variables = {
             "FAULT_URL": database.url([ports.get(p) for p in database.ports]),
             "FAULT_BROKER": f"redis://127.0.0.1:{ports.get(broker.port, 1)}",
-            "FAULT_QUEUES": " ".join(
-                queues_of(name, database, builds[-1].get("release"))),
+            "FAULT_QUEUES": " ".join(queues_of(name, database)),
             "FAULT_NODE_PORT": str(node_ports.get(name, "")),
             "FAULT_INGESTS": "yes" if name == WORKERS[-1] else ""}
         if name in NODES:

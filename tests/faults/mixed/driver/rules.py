@@ -35,7 +35,6 @@ class Excuses:
 
     def __init__(self, history):
         self.database = history.events["setup"][0]["database"]
-        self.has_old_release = history.events["setup"][0]["has_old_release"]
         # No lease can be extended while a producer has SQLite's write lock.
         long_writes = [
             {**offer, "kind": "long_write", "target": offer["process"]}
@@ -55,10 +54,10 @@ class Excuses:
             return run.start <= fault["time"]
         if self.database == "sqlite" and kind in ("cut", "silence"):
             return target == run.process and target in NODES
-        # SQLite has one lock, and releases before 0.4.0 let a lock spread. A
-        # handler's own transaction is rolled back at the lock timeout.
+        # SQLite has one lock. A handler's own transaction is rolled back at the
+        # lock timeout.
         if kind in LOCKS:
-            return (self.database == "sqlite" or self.has_old_release
+            return (self.database == "sqlite"
                     or (run.queue in TRANSACTIONAL
                         and fault["time"] - run.end > LOCK_TIMEOUT))
         # Its open transaction can block others. Postgres locks only the rows
@@ -255,21 +254,12 @@ def concurrency_limit(history, tables):
                 yield f"{key} had these at once: {running}"
 
 
-def paced_runs(history, tables):
-    """Older releases count starts in locks, and so apart from today's."""
-    for key, runs in runs_by_key(history, tables, {"paced"}):
-        by_program = collections.defaultdict(list)
-        for run in runs:
-            by_program[history.program_of(run)].append(run)
-        yield from ((key, some) for some in by_program.values())
-
-
 def rate_limit(history, tables):
     """Three seconds' starts take two at least: a handler may start late."""
     excuses = Excuses(history)
     drains = [f for f in history.events["fault"] if f["kind"] == "drain"]
     count = 3 * STARTS_A_SECOND
-    for key, runs in paced_runs(history, tables):
+    for key, runs in runs_by_key(history, tables, {"paced"}):
         for at, (first, last) in enumerate(zip(runs, runs[count:])):
             # A process that stops takes its recent starts with it.
             if (last.start - first.start < 2
@@ -344,28 +334,18 @@ def duplicates_explained(history, _tables):
             yield f"{job} ran twice without a fault: {runs}"
 
 
-def is_old_failed_start(launch, end):
-    """Before 0.3.0, a start failed if a schedule's check lost its connection.
-    The queue's program is ready before that check."""
-    return (any(f"/{commit}/" in launch["program"]
-                for commit in ("a966f43b", "c38fb624"))
-            and end["last_line"].startswith("inboxctl: the schedule "))
-
-
 def services_survive(history, _tables):
     """Only a start may fail: with the usual code, and during a fault."""
     yield from (f"{e['process']} did not stop" for e in history.events["hang"])
     for event in history.events["exit"]:
         if event["code"] == event["expected"]:
             continue
-        launch = [e for e in history.events["launch"]
-                  if e["process"] == event["process"]
-                  and e["time"] < event["time"]][-1]
-        launched = launch["time"]
-        was_ready = not is_old_failed_start(launch, event) and any(
-            e["process"] == event["process"]
-            and launched < e["time"] < event["time"]
-            for e in history.events["ready"])
+        launched = [e["time"] for e in history.events["launch"]
+                    if e["process"] == event["process"]
+                    and e["time"] < event["time"]][-1]
+        was_ready = any(e["process"] == event["process"]
+                        and launched < e["time"] < event["time"]
+                        for e in history.events["ready"])
         had_fault = any(f["begun"] < event["time"] and launched < f["time"]
                         for f in history.events["fault"])
         if was_ready or not had_fault or event["code"] not in (1, -15):
@@ -397,6 +377,6 @@ def share_without_excuse(history):
 RULES = [nothing_lost, nothing_invented, exactly_once, key_order,
          concurrency_limit, rate_limit, unique_keys, refusals_explained,
          one_job_per_slot, every_wait_ends, workflow_results,
-         duplicates_explained, services_survive, enough_happened]
-NEWER_RULES = [latest_request_runs, nothing_stale, fair_turns, carts_balance,
-               follow_ups_match_acks]
+         duplicates_explained, services_survive, enough_happened,
+         latest_request_runs, nothing_stale, fair_turns, carts_balance,
+         follow_ups_match_acks]

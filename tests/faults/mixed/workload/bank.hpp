@@ -1,11 +1,7 @@
 #pragma once
 
 // Accounts are typed durable actors, and begin with 0 cents. Each change adds
-// an entry to the queue "entries", which no process serves. Releases without
-// typed durable actors leave this out.
-
-#if __has_include("inbox/durable.hpp")
-#define WORKLOAD_HAS_BANK
+// an entry to the queue "entries", which no process serves.
 
 #include <filesystem>
 #include <iostream>
@@ -58,8 +54,6 @@ inline const inbox::durable<account, credit, transfer> accounts{"accounts"};
 /// process can run each of them.
 inline const inbox::durable<account, credit, transfer> wallets{"wallets"};
 
-#ifdef WORKLOAD_HAS_VERSIONS // from 0.4.0 on
-
 struct award {
   static constexpr std::string_view message_name = "award";
   std::string name;
@@ -84,8 +78,6 @@ struct account_with_points : account {
 inline const inbox::durable<account_with_points, credit, transfer, award>
   accounts_with_points{"accounts", {.version = 2}};
 
-#endif
-
 /// Ends the lease of the running account, once for each transfer. The service
 /// does not learn of it, so only the database can refuse the account's write.
 /// @returns whether the lease is certainly lost.
@@ -97,12 +89,8 @@ inline bool lose_lease(const transfer& order, const inbox::context& job) {
   return released && released->rows == 1;
 }
 
-inline bool is_direct([[maybe_unused]] const inbox::context& job) {
-#ifdef WORKLOAD_HAS_VERSIONS
+inline bool is_direct(const inbox::context& job) {
   return job.job().direct() != nullptr;
-#else
-  return false;
-#endif
 }
 
 /// A run that has lost its lease creates money, which must never commit.
@@ -128,8 +116,6 @@ inline void ask_until_answered(inbox::admin& admin, const transfer& order) {
     spend(200ms);
   }
 }
-
-#ifdef WORKLOAD_HAS_VERSIONS
 
 /// Orders transfers in a serving process, whose requests can skip the mailbox.
 /// Every other one is from a wallet that no other process asks. It repeats
@@ -158,8 +144,6 @@ inline void run_teller(const std::stop_token& stop, inbox::service& service) {
   }
 }
 
-#endif
-
 /// Orders transfers until the file "enough" exists. After each, it repeats one
 /// of the last ten.
 inline void produce_transfers() {
@@ -184,5 +168,3 @@ inline void produce_transfers() {
 }
 
 } // namespace workload
-
-#endif

@@ -1,7 +1,6 @@
 #pragma once
 
-// What the parts of the workload share. They use only what a966f43b offered, so
-// that the same sources also build against that release.
+// What the parts of the workload share.
 
 #include <condition_variable>
 #include <cstdlib>

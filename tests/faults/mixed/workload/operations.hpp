@@ -2,10 +2,7 @@
 
 // Workflows that an operator cancels, redrives or repairs. A job's name ends
 // with its operation. The operator is a job too, so that a command is repeated
-// when a fault has interrupted it. Older releases leave this out.
-
-#if __has_include("inbox/durable.hpp")
-#define WORKLOAD_HAS_OPERATIONS
+// when a fault has interrupted it.
 
 #include <algorithm>
 #include <filesystem>
@@ -162,5 +159,3 @@ bool serve_operations(inbox::service& service, inbox::subscription queue) {
 }
 
 } // namespace workload
-
-#endif

@@ -89,8 +89,7 @@ public:
     if (number % 100 == 5 || number == 30)
       for (int n = 0; n < 40; ++n)
         add("paced", {.partition_key = "one"});
-    if (config.find("fair"))
-      add_newer_jobs(owner, number);
+    add_jobs_with_policies(owner, number);
     return std::move(expected_);
   }
 
@@ -152,8 +151,8 @@ private:
     }
   }
 
-  /// What a966f43b does not have. A run beside it has no such queues.
-  void add_newer_jobs(const std::string& owner, int number) {
+  /// Fair turns, an operator's commands, expiry and debounce.
+  void add_jobs_with_policies(const std::string& owner, int number) {
     add("fair", {.partition_key = "small"});
     if (number % 100 == 2)
       add_backlog();
@@ -161,7 +160,6 @@ private:
       add_operations();
     add("expiring", {.partition_key = "stale",
                      .headers = {{"inbox-expires", "2020-01-01T00:00:00Z"}}});
-#if __has_include("inbox/admin/key_report.hpp")
     add("expiring", {.partition_key = "fresh", .expires = 1h});
     const auto job = next_name();
     const auto key = owner + "-" + std::to_string(number / 4);
@@ -171,7 +169,6 @@ private:
        .unique_key = key,
        .on_duplicate = inbox::duplicate::replace}));
     expect("debounced", job, key);
-#endif
   }
 
   /// As a producer in another language would.
@@ -250,18 +247,10 @@ void produce_with(const inbox::configuration& config) {
 } // namespace
 
 void produce(const inbox::configuration& config) {
-#ifdef WORKLOAD_HAS_SALES
   // The connector's first call is not thread-safe, and the handle makes one.
   sql::mysql::get_mysql_driver_instance();
-  std::jthread sales;
-  if (config.find("sales"))
-    sales = std::jthread{produce_sales, std::cref(config)};
-#endif
-#ifdef WORKLOAD_HAS_BANK
-  std::jthread transfers;
-  if (config.find("accounts"))
-    transfers = std::jthread{produce_transfers};
-#endif
+  const std::jthread sales{produce_sales, std::cref(config)};
+  const std::jthread transfers{produce_transfers};
   if (config.database.url.starts_with("postgres"))
     produce_with<postgres_client>(config);
   else if (config.database.url.starts_with("mysql"))

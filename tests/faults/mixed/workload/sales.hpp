@@ -1,10 +1,7 @@
 #pragma once
 
 // Sales go through a queue's typed handle to a supervised actor, which acks
-// them with follow-ups. Releases without typed actors leave this out.
-
-#if __has_include("inbox/actors/queue_actor.hpp")
-#define WORKLOAD_HAS_SALES
+// them with follow-ups.
 
 #include <filesystem>
 
@@ -80,5 +77,3 @@ inline void produce_sales(const inbox::configuration& config) {
 }
 
 } // namespace workload
-
-#endif

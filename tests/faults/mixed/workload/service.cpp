@@ -15,10 +15,7 @@
 #include "sales.hpp"
 #include "trips.hpp"
 
-#if __has_include("inbox/steps/step_options.hpp") // not in a966f43b
 #include "../../../../apps/demos/shopping_cart.hpp"
-#define WORKLOAD_HAS_CARTS
-#endif
 
 namespace workload {
 
@@ -52,27 +49,19 @@ inbox::service service_with_schedules(const inbox::configuration& config) {
 
 template <class Db>
 void serve_queue(inbox::service& service, const inbox::subscription& queue) {
-#ifdef WORKLOAD_HAS_OPERATIONS
   if (serve_operations<Db>(service, queue))
     return;
-#endif
   const auto& name = queue.name;
-#ifdef WORKLOAD_HAS_VERSIONS
   if (name == "accounts") {
     serve_trips(service, queue.settings);
     service.serve(wallets, queue.settings);
   }
-#endif
   if (name == "orders")
     service.serve(queue, inbox::workflow_handler{fulfil<Db>});
-#ifdef WORKLOAD_HAS_CARTS
   else if (name == "carts")
     service.serve(queue, inbox::workflow_handler{cart_demo::shop<Db>});
-#endif
-#ifdef WORKLOAD_HAS_BANK
   else if (name == "accounts")
     service.serve(accounts, queue.settings);
-#endif
   else if (name == "signals")
     service.serve(queue, inbox::adapt(send_approval<Db>));
   else if (name.ends_with("booked") || name == "received" || name == "ticks")
@@ -89,16 +78,11 @@ inbox::expected<void> serve(const inbox::configuration& config) {
                    : url.starts_with("mysql")  ? serve_queue<inbox::mysql_db>
                                                : serve_queue<inbox::sqlite_db>;
   std::optional<inbox::node_port> nodes;
-#ifdef WORKLOAD_HAS_SALES
   actor_host host;
-#endif
   auto service = service_with_schedules(config);
-#ifdef WORKLOAD_HAS_SALES
-  if (const auto* sales = config.find("sales"))
-    service.serve(sales->queue, inbox::supervised([&host] {
-                    return host.system.spawn(clerk);
-                  }));
-#endif
+  service.serve(config.find("sales")->queue, inbox::supervised([&host] {
+                  return host.system.spawn(clerk);
+                }));
   std::istringstream names{variable("FAULT_QUEUES")};
   for (std::string name; names >> name;)
     add(service, config.find(name)->queue);
@@ -118,10 +102,7 @@ inbox::expected<void> serve(const inbox::configuration& config) {
                    config.find("received")->queue);
   std::jthread teller;
   service.at(inbox::stage::started, [&] {
-#ifdef WORKLOAD_HAS_VERSIONS
-    if (variable("FAULT_QUEUES").find("accounts") != std::string::npos)
-      teller = std::jthread{run_teller, std::ref(service)};
-#endif
+    teller = std::jthread{run_teller, std::ref(service)};
     record("ready");
     return inbox::expected<void>{};
   });
@@ -131,15 +112,11 @@ inbox::expected<void> serve(const inbox::configuration& config) {
 inbox::expected<void> serve_bank(const inbox::configuration& config) {
   inbox::service service{pool_of(config),
                          {.log = print_entry, .wait_for_database = true}};
-#ifdef WORKLOAD_HAS_VERSIONS
   service.serve(accounts_with_points, queue_named("accounts").settings);
   service.serve(wallets, queue_named("accounts").settings);
-#endif
   std::jthread teller;
   service.at(inbox::stage::started, [&] {
-#ifdef WORKLOAD_HAS_VERSIONS
     teller = std::jthread{run_teller, std::ref(service)};
-#endif
     record("ready");
     return inbox::expected<void>{};
   });

@@ -2,9 +2,7 @@
 
 // A trip is a durable actor that uses every effect once, and logs each in the
 // table trip_log. All trips send their bills to one actor, which erases itself
-// after each. Releases before 0.4.0 lack these effects.
-
-#ifdef WORKLOAD_HAS_VERSIONS
+// after each.
 
 #include "inbox/durable.hpp"
 
@@ -100,5 +98,3 @@ inline void serve_trips(inbox::service& service,
 }
 
 } // namespace workload
-
-#endif
