@@ -1,6 +1,5 @@
 // Writes and reads the stored data that only the library can: outbox records
-// and seen_messages. It uses only what 3c8a5c5 offered, so the same source
-// writes the dumps and checks them.
+// and seen_messages. The same source writes the dumps and checks them.
 //
 //   receipts CONFIG COUNT [PAYLOAD...]
 //

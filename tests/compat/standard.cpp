@@ -1,6 +1,6 @@
 // Writes and reads what only the library can in the standard tables: workflows,
-// and outbox records with a stored id. It uses only what releases offered, so
-// the same source writes the dumps and checks them.
+// and outbox records with a stored id. The same source writes the dumps and
+// checks them.
 //
 //   standard CONFIG serve    runs the due workflows, and prints each step
 //   standard CONFIG durable  runs those of durable.hpp, and inbox.signals

@@ -34,7 +34,7 @@ MORE_TARGETS = {
     "install": INSTALLED,
     "debian_packages": INSTALLED,
     "demos": ["apps/demos/all"],
-    r"compat_\w+_build": ["apps/demos/all"],
+    "compat_build": ["apps/demos/all"],
     "manual_page": ["inboxctl"],
     "order_pipeline_": ["order_consumer", "inboxctl"],
 }

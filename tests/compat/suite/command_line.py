@@ -56,43 +56,33 @@ def observe_command(system, line):
 
 def observe_standard(release, system, source):
     yield from http_routes.observe_requests(
-        system, release.manifest["requests"],
-        release.manifest.get("awaited_facts", []))
+        system, release.manifest["requests"], release.manifest["awaited_facts"])
     yield from workers.observe(system)
     for line in release.manifest["standard_commands"]:
         yield observe_command(system, line)
     yield from http_routes.observe_transports(system)
     yield from http_handlers.observe(system)
-    if release.has("calls"):
-        yield http_routes.observe_actors(system)
+    yield http_routes.observe_actors(system)
     workers.check_examples(system, source)
 
 
 def observe(release, options):
     with deployment.restored(release, options) as system:
         source = release.extract(options.work / "source")
-        if release.has("durable"):
-            # A killed process has left its heartbeat. Any service would delete
-            # it, unless it stays current.
-            system.database.sql(
-                "UPDATE inbox_processes SET seen_at = 2 * seen_at")
-        if release.has("typed"):
-            stored_typed.keep_current(system)
+        # A killed process has left its heartbeat. Any service would delete it,
+        # unless it stays current.
+        system.database.sql("UPDATE inbox_processes SET seen_at = 2 * seen_at")
+        stored_typed.keep_current(system)
         found = dict(observe_help(system))
-        if release.has("http"):
-            found.update(http_routes.observe_page(system))
+        found.update(http_routes.observe_page(system))
         found.update(observe_command(system, line)
                      for line in release.manifest["commands"])
         variables = system.log.with_suffix(".variables").read_text()
         found["a handler's environment"] = set(variables.split())
-        if release.has("http"):
-            found.update(http_routes.observe_monitor(
-                system, release.has("monitor_counts")))
-        if release.has("standard"):
-            with system.standard_tables() as standard:
-                found.update(
-                    (f"standard.toml: {title}", seen) for title, seen
-                    in observe_standard(release, standard, source))
+        found.update(http_routes.observe_monitor(system))
+        with system.standard_tables() as standard:
+            found.update((f"standard.toml: {title}", seen) for title, seen
+                         in observe_standard(release, standard, source))
         found.update(configuration.observe(system, source))
     empty_folder(options.work)
     return found

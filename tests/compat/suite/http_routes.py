@@ -94,16 +94,10 @@ def observe_actors(system):
         return "GET /metrics of actors", request(port, "GET", "/metrics")
 
 
-def observe_monitor(system, with_counts):
+def observe_monitor(system):
     port = free_port()
     with system.start("serve", "--monitor", f"127.0.0.1:{port}", "mails",
                       "reports"):
         wait_for(port, "/health/ready", "status 200")
-        # The monitor first counts rows 30 seconds after the first request, so
-        # one release waits for that. `inboxctl metrics` has the same names.
-        if with_counts:
-            for state in ("ready", "dead", "processed"):
-                wait_for(port, "/metrics",
-                         f"inbox_table_rows label state={state}")
         for path in ("/metrics", "/health/live", "/health/ready"):
             yield f"GET {path}", request(port, "GET", path)

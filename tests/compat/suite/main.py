@@ -6,12 +6,11 @@ import signal
 import sys
 from pathlib import Path
 
-from . import api, command_line, databases, programs, record, stored
+from . import command_line, databases, programs, record, stored
 from .process import Failure
 from .release import Release
 
 PARTS = {
-    "api": api.check,
     "build": programs.build_all,
     "programs": programs.check,
     "command_line": command_line.check,
@@ -36,7 +35,6 @@ def parse_arguments(description):
     add("--database", choices=databases.KINDS, default="sqlite")
     add("--receipts", type=absolute, help="receipts.cpp, compiled")
     add("--standard", type=absolute, help="standard.cpp, compiled")
-    add("--newest", action="store_true", help="no later release exists")
     add("--compiler", default="c++")
     add("--cmake", action="append", default=[], metavar="ARGUMENT",
         help="passed to CMake when it configures the release's programs")
