@@ -67,12 +67,14 @@ def observe_standard(release, system, source):
 
 
 def observe(release, options):
-    with deployment.restored(release, options) as system:
+    with (deployment.restored(release, options) as system,
+          system.standard_tables() as standard):
         source = release.extract(options.work / "source")
         # A killed process has left its heartbeat. Any service would delete it,
         # unless it stays current.
         system.database.sql("UPDATE inbox_processes SET seen_at = 2 * seen_at")
         stored_typed.keep_current(system)
+        standard.migrate()
         found = dict(observe_help(system))
         found.update(http_routes.observe_page(system))
         found.update(observe_command(system, line)
@@ -80,9 +82,8 @@ def observe(release, options):
         variables = system.log.with_suffix(".variables").read_text()
         found["a handler's environment"] = set(variables.split())
         found.update(http_routes.observe_monitor(system))
-        with system.standard_tables() as standard:
-            found.update((f"standard.toml: {title}", seen) for title, seen
-                         in observe_standard(release, standard, source))
+        found.update((f"standard.toml: {title}", seen) for title, seen
+                     in observe_standard(release, standard, source))
         found.update(configuration.observe(system, source))
     empty_folder(options.work)
     return found

@@ -84,6 +84,10 @@ class Deployment:
         return run(self.command(*words), env=self.environment,
                    cwd=self.options.work, **options)
 
+    def migrate(self):
+        """Upgrades as a user does. A second run must do no harm."""
+        return [self.json("migrate") for _ in range(2)]
+
     def enqueue(self, queue, payload, *flags):
         self.inboxctl("enqueue", queue, *flags,
                       input=payload.decode(errors="surrogateescape"))

@@ -127,35 +127,43 @@ def check_saved_tables(system, saved):
                   "unique index")
 
 
+def check_own_tables(system, release, stored):
+    check_due_jobs(system)
+    check_waiting_jobs(system)
+    if release.has("control"):
+        check_unique_key(system)
+        check_schedule_and_pause(system)
+    if release.has("outbox"):
+        check_outbox(system)
+    if release.has("saved_tables"):
+        check_saved_tables(system, stored.with_suffix(".tables.json"))
+
+
+def check_standard_tables(system, release, stored):
+    # First, because any service deletes old heartbeats.
+    if release.has("durable"):
+        stored_durable.check_heartbeat(system)
+    # The first service with actors or workflows delivers all waiting mail.
+    for feature, checks in [("repairs", stored_repairs),
+                            ("durable", stored_durable),
+                            ("typed", stored_typed), ("calls", stored_calls)]:
+        if release.has(feature):
+            checks.check(system)
+    stored_standard.check(system, stored.with_suffix(".messages.json"))
+
+
 def check(release, options):
+    stored = release.folder / "stored" / options.database
     with deployment.restored(release, options) as system:
+        # A user's own tables need no migration.
         system.inboxctl("check")
+        check_states(system, [3, 6, 8] if release.has("control") else [3, 6])
         if release.has("typed"):
             stored_typed.keep_current(system)
-        # First, because any service deletes old heartbeats, and any service
-        # with workflows takes the requests in inbox.signals.
-        if release.has("durable"):
-            with system.standard_tables() as standard:
-                stored_durable.check_heartbeat(standard)
-                if release.has("repairs"):
-                    stored_repairs.check(standard)
-                stored_durable.check(standard)
-                if release.has("typed"):
-                    stored_typed.check(standard)
-                if release.has("calls"):
-                    stored_calls.check(standard)
-        check_states(system, [3, 6, 8] if release.has("control") else [3, 6])
-        check_due_jobs(system)
-        check_waiting_jobs(system)
-        if release.has("control"):
-            check_unique_key(system)
-            check_schedule_and_pause(system)
-        if release.has("outbox"):
-            check_outbox(system)
-        if release.has("saved_tables"):
-            check_saved_tables(system, release.folder / "stored"
-                               / f"{options.database}.tables.json")
         if release.has("standard"):
             with system.standard_tables() as standard:
-                stored_standard.check(standard, release.folder / "stored"
-                                      / f"{options.database}.messages.json")
+                stored_standard.migrate(standard)
+                check_standard_tables(standard, release, stored)
+        elif release.has("control"):
+            system.migrate()
+        check_own_tables(system, release, stored)

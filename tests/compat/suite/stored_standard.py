@@ -38,6 +38,13 @@ def relay(system):
     return messages
 
 
+def migrate(system):
+    first, second = system.migrate()
+    expect("the version that each migration finds",
+           [first["previous_version"], second["previous_version"]],
+           [1, first["version"]])
+
+
 def check_results(system):
     for queue, number, state, result in [
             ("letters", 1, "done", None), ("letters", 2, "dead", None),
@@ -134,4 +141,3 @@ def check(system, messages):
     check_children(system)
     check_outbox(system, messages)
     check_ingest(system)
-    expect("the stored version", system.json("migrate")["previous_version"], 1)
