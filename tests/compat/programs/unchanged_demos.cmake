@@ -1,5 +1,5 @@
-# Most demos of the newest release are also today's demos, which the build has
-# compiled already. TODAY names a file that sets `today_folder`, and
+# After the upgrade steps, most demos of the release equal today's, which the build
+# has compiled already. TODAY names a file that sets `today_folder`, and
 # `sources_of_NAME` and `objects_of_NAME` for each of today's demos.
 if(TODAY)
   include("${TODAY}")
@@ -32,16 +32,20 @@ function(is_unchanged result file)
   set(${result} TRUE PARENT_SCOPE)
 endfunction()
 
-# Replaces a list of sources by today's object files, if they have the same text.
-function(reuse_objects name list)
-  if(NOT "${${list}}" STREQUAL "${sources_of_${name}}")
+# Replaces a demo's sources by today's object files, if they have the same text.
+function(reuse_objects demo)
+  get_target_property(folder ${demo} SOURCE_DIR)
+  get_target_property(sources ${demo} SOURCES)
+  if(NOT "${sources}" STREQUAL "${sources_of_${demo}}")
     return()
   endif()
-  foreach(source IN LISTS ${list})
-    is_unchanged(is_equal "${CMAKE_CURRENT_SOURCE_DIR}/${source}")
+  foreach(source IN LISTS sources)
+    is_unchanged(is_equal "${folder}/${source}")
     if(NOT is_equal)
       return()
     endif()
   endforeach()
-  set(${list} ${objects_of_${name}} PARENT_SCOPE)
+  set_target_properties(${demo} PROPERTIES
+    SOURCES "${objects_of_${demo}}" LINKER_LANGUAGE CXX DISABLE_PRECOMPILE_HEADERS ON)
+  set_property(TARGET ${demo} PROPERTY PRECOMPILE_HEADERS_REUSE_FROM)
 endfunction()

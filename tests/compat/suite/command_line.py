@@ -1,4 +1,5 @@
-"""Everything that a release's inboxctl offered is still there.
+"""Everything that a release's inboxctl offered is still there, unless an
+upgrade step has taken it away.
 
 The same observations are made of the release, once, and of today's inboxctl.
 An observation is a set of facts; today's may only have more of them.
@@ -7,6 +8,8 @@ An observation is a set of facts; today's may only have more of them.
 import json
 import re
 import shlex
+import tempfile
+from pathlib import Path
 
 from . import (configuration, deployment, facts, http_handlers, http_routes,
                stored_typed, workers)
@@ -66,10 +69,9 @@ def observe_standard(release, system, source):
     workers.check_examples(system, source)
 
 
-def observe(release, options):
+def observe(release, options, source):
     with (deployment.restored(release, options) as system,
           system.standard_tables() as standard):
-        source = release.extract(options.work / "source")
         # A killed process has left its heartbeat. Any service would delete it,
         # unless it stays current.
         system.database.sql("UPDATE inbox_processes SET seen_at = 2 * seen_at")
@@ -90,20 +92,24 @@ def observe(release, options):
 
 
 def record(release, options):
+    with tempfile.TemporaryDirectory() as folder:
+        seen = observe(release, options, release.extract(Path(folder)))
     (release.folder / "command_line.txt").write_text("".join(
         f"{title}\n" + "".join(f"  {fact}\n" for fact in
                                sorted(facts.without_implied(found)))
-        for title, found in observe(release, options).items()))
+        for title, found in seen.items()))
 
 
 def check(release, options):
-    today = observe(release, options)
+    with tempfile.TemporaryDirectory() as folder:
+        source = release.unpack(Path(folder))
+        released = (source / "command_line.txt").read_text()
+        today = observe(release, options, source)
     lost = []
-    for line in (release.folder / "command_line.txt").read_text().splitlines():
+    for line in released.splitlines():
         if not line.startswith(" "):
             title = line
         elif line.strip() not in today.get(title, ()):
             lost.append(f"{title}: {line.strip()}")
-    corrected = release.manifest.get("corrected_facts", [])
-    if lost := [fact for fact in lost if fact not in corrected]:
+    if lost:
         raise Failure("\n  ".join(["this no longer holds:", *lost]))

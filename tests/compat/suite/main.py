@@ -7,11 +7,18 @@ import sys
 from pathlib import Path
 
 from . import command_line, databases, programs, record, stored
-from .process import Failure
+from .process import Failure, run
 from .release import Release
 
+
+def unpack(release, options):
+    """`git diff` in WORK/source then prints a further part of the patch."""
+    run(["git", "-C", release.unpack(options.work / "source"), "add", "--all"])
+
+
 PARTS = {
-    "build": programs.build_all,
+    "unpack": unpack,
+    "build": programs.build,
     "programs": programs.check,
     "command_line": command_line.check,
     "stored": stored.check,
@@ -28,7 +35,7 @@ def parse_arguments(description):
     add = parser.add_argument
     add("part", choices=PARTS)
     add("release", help="the name of a folder in releases/")
-    add("--prefix", type=absolute, required=True,
+    add("--prefix", type=absolute,
         help="the installed package; for recording, that of the release")
     add("--work", type=absolute, required=True,
         help="a scratch folder; a stable path lets ccache hit")
@@ -38,7 +45,10 @@ def parse_arguments(description):
     add("--compiler", default="c++")
     add("--cmake", action="append", default=[], metavar="ARGUMENT",
         help="passed to CMake when it configures the release's programs")
-    return parser.parse_args()
+    options = parser.parse_args()
+    if options.part != "unpack" and not options.prefix:
+        parser.error(f"{options.part} needs --prefix")
+    return options
 
 
 def main(description):
