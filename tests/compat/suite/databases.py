@@ -4,9 +4,12 @@ import contextlib
 import os
 import re
 import secrets
+import subprocess
 from urllib.parse import parse_qs, unquote, urlsplit
 
-from .process import run
+from .process import Failure, run
+
+END = "end of the rows"
 
 
 class NoServer(Exception):
@@ -23,33 +26,59 @@ def with_database(url, name):
     return urlsplit(url)._replace(path="/" + name).geturl()
 
 
-class Sqlite:
+class Database:
+    """Keeps one client running, because a test sends hundreds of queries."""
+
+    def __init__(self, *command):
+        self.command = command
+        self.client = subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE, encoding="utf-8", errors="surrogateescape")
+
+    def sql(self, text):
+        """Returns the rows. The client exits after an error."""
+        print(f"{text.rstrip().rstrip(';')};\nSELECT '{END}';",
+              file=self.client.stdin, flush=True)
+        rows = []
+        for line in self.client.stdout:
+            if line == END + "\n":
+                return rows
+            rows.append(line.removesuffix("\n"))
+        raise Failure(f"{text}\n{self.client.stderr.read()}")
+
+    def load(self, dump):
+        """A dump changes its connection's settings, so it gets its own."""
+        run(self.command, input=dump)
+
+    def close(self):
+        with self.client:
+            self.client.kill()
+
+
+class Sqlite(Database):
     def __init__(self, name, folder):
         self.file = folder / f"{name}.db"
         self.file.touch()
         self.url = f"sqlite:{self.file}"
-
-    def sql(self, text):
-        return run(["sqlite3", "-bail", "-cmd", ".timeout 10000", self.file],
-                   input=text).stdout.splitlines()
+        super().__init__("sqlite3", "-bail", "-cmd", ".timeout 10000", "-cmd",
+                         "PRAGMA synchronous = OFF", self.file)
 
     def dump(self):
-        return "\n".join(self.sql(".dump")) + "\n"
+        return run(self.command, input=".dump").stdout
 
     def drop(self):
         self.file.unlink()
 
 
-class Postgres:
+class Postgres(Database):
+    PSQL = ("psql", "-XqAt", "-v", "ON_ERROR_STOP=1")
+
     def __init__(self, name, _folder):
         self.name = name
         self.server = server_url("INBOX_TEST_POSTGRES_URL")
         self.url = with_database(self.server, name)
-        self.sql(f"CREATE DATABASE {name}", self.server)
-
-    def sql(self, text, url=None):
-        return run(["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", url or self.url],
-                   input=text).stdout.splitlines()
+        run([*self.PSQL, self.server], input=f"CREATE DATABASE {name}")
+        super().__init__(*self.PSQL, self.url)
 
     def dump(self):
         text = run(["pg_dump", "--no-owner", "--no-privileges", self.url],
@@ -59,12 +88,12 @@ class Postgres:
                       "", text)
 
     def drop(self):
-        self.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
-                 f"WHERE datname = '{self.name}'; DROP DATABASE {self.name}",
-                 self.server)
+        run([*self.PSQL, self.server], input=(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
+            f"WHERE datname = '{self.name}'; DROP DATABASE {self.name}"))
 
 
-class Mysql:
+class Mysql(Database):
     def __init__(self, name, _folder):
         self.name = name
         self.url = with_database(server_url("INBOX_TEST_MYSQL_URL"), name)
@@ -77,10 +106,8 @@ class Mysql:
             *([f"--socket={socket[0]}"] if socket else
               [f"--host={parts.hostname}", f"--port={parts.port or 3306}"])]
         run(["mariadb", *self.login], input=f"CREATE DATABASE {name}")
-
-    def sql(self, text):
-        return run(["mariadb", *self.login, "--batch", "--skip-column-names",
-                    self.name], input=text).stdout.splitlines()
+        super().__init__("mariadb", *self.login, "--batch", "--unbuffered",
+                         "--skip-column-names", name)
 
     def dump(self):
         # Strict mode refuses the dump's values for generated columns.
@@ -89,7 +116,7 @@ class Mysql:
              "--skip-extended-insert", self.name]).stdout
 
     def drop(self):
-        self.sql(f"DROP DATABASE {self.name}")
+        run(self.command, input=f"DROP DATABASE {self.name}")
 
 
 KINDS = {"sqlite": Sqlite, "postgres": Postgres, "mysql": Mysql}
@@ -101,4 +128,5 @@ def scratch(kind, folder):
     try:
         yield database
     finally:
+        database.close()
         database.drop()

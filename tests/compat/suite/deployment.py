@@ -154,6 +154,6 @@ def restored(release, options):
     """Yields a deployment whose database holds the release's dump."""
     dump = release.folder / "stored" / f"{options.database}.sql"
     with empty(release, options) as deployment:
-        deployment.database.sql(
+        deployment.database.load(
             recorded_two_days_ago(dump.read_text(encoding="utf-8")))
         yield deployment

@@ -44,7 +44,7 @@ def wait_until(what, condition):
     while not condition():
         if time.monotonic() > deadline:
             raise Failure(f"timed out waiting for {what}")
-        time.sleep(0.05)
+        time.sleep(0.02)
 
 
 def expect(what, actual, expected):

@@ -46,7 +46,7 @@ def write_dump(release, options):
     folder = release.folder / "stored"
     with deployment.empty(release, options) as system:
         system.environment["RECORDING"] = "1"
-        system.database.sql(system.inboxctl("ddl").stdout)
+        system.database.load(system.inboxctl("ddl").stdout)
         write_jobs(system)
         if release.has("control"):
             write_control(system)
