@@ -19,7 +19,7 @@ inline bool is_one_in(std::size_t count, const std::string& job) {
 inline inbox::duration work_time(const std::string& queue,
                                  const std::string& job) {
   if (queue == "plain" && is_one_in(401, job))
-    return queue_named(queue).settings.lease / 2 + 500ms;
+    return queue_named(queue).lease() / 2 + 500ms;
   if (queue == "debounced")
     return 150ms;
   return queue == "limited" || queue == "advisory" || queue == "fair" ? 30ms

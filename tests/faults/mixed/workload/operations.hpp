@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <tuple>
 
 #include "handlers.hpp"
 
@@ -47,7 +48,8 @@ inbox::workflow<> await_cancel(std::string job, inbox::steps& s) {
   const text_queue children{"busy"};
   bool is_cancelled = false;
   try {
-    co_await s.child<void>("child", children, job);
+    // The workflow goes on to its signal, however the child ends.
+    std::ignore = co_await s.child<void>("child", children, job);
     co_await s.signal("go");
   } catch (const inbox::workflow_cancelled&) {
     is_cancelled = true;
