@@ -278,7 +278,6 @@ inbox_library(core
     inbox/table/subscription.cpp
     inbox/table/table.cpp
     inbox/table/table_name.cpp
-    inbox/transport/broker_url.cpp
     inbox/transport/ingested_job.cpp
     inbox/transport/relay_settings.cpp
     inbox/values/detail/json_depth.cpp
@@ -294,6 +293,7 @@ inbox_library(core
     inbox/values/log.cpp
     inbox/values/password.cpp
     inbox/values/row.cpp
+    inbox/values/text/url.cpp
     inbox/values/time.cpp
     inbox/values/trace.cpp
     inbox/values/utf8.cpp
@@ -413,7 +413,6 @@ inbox_library(core
     inbox/table/subscription.hpp
     inbox/table/table.hpp
     inbox/table/table_name.hpp
-    inbox/transport/broker_url.hpp
     inbox/transport/ingest_settings.hpp
     inbox/transport/relay_settings.hpp
     inbox/transport/settings.hpp

@@ -1,5 +1,7 @@
 #include <hiredis/hiredis.h>
 
+#include "inbox/values/text/url.hpp"
+
 #include "broker_client.hpp"
 #include "jobs.hpp"
 
@@ -48,14 +50,12 @@ private:
 } // namespace
 
 opened_client open_redis(const std::string& url) {
-  constexpr std::string_view scheme = "redis://";
-  const auto colon = url.rfind(':');
-  if (!url.starts_with(scheme) || colon < scheme.size())
+  const auto parts = inbox::url_parts::parse(url, "Redis");
+  if (!parts || parts->scheme != "redis" || !parts->hosts.front().port)
     return inbox::refuse(inbox::errc::invalid_setting,
                          "--redis-url must be redis://HOST:PORT");
-  auto client = std::make_unique<redis_client>(
-    url.substr(scheme.size(), colon - scheme.size()),
-    static_cast<int>(std::strtol(&url[colon + 1], nullptr, 10)));
+  const auto& server = parts->hosts.front();
+  auto client = std::make_unique<redis_client>(server.host, *server.port);
   if (!client->is_open())
     return inbox::refuse(inbox::errc::connect, "cannot connect to Redis");
   return client;

@@ -96,7 +96,7 @@ CAF_TEST(a password that needs an escape and has none is not shown) {
          "postgres://mailer@127.0.0.1:1/mail?passwort=hunter2",
          "postgres:/mailer:hunter2@127.0.0.1:1/mail",
          "mysql://mailer:hunter2/xyzzy@127.0.0.1:1/mail",
-         "mysql://mailer:hunter2@xyzzy@127.0.0.1:1/mail",
+         "mysql://mailer:hunter2?xyzzy@127.0.0.1:1/mail",
          "mysql://mailer@127.0.0.1:1/mail?passwort=hunter2",
        }) {
     const auto ended = at->run({"stats", "--db", url});

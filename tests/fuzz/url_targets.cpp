@@ -7,6 +7,7 @@
 #include "inbox/redis/address.hpp"
 #include "inbox/redis/stream_url.hpp"
 #include "inbox/sqlite/location.hpp"
+#include "inbox/values/text/url.hpp"
 
 #include "targets.hpp"
 
@@ -99,10 +100,23 @@ bool run_sqlite_url(std::string_view input) {
   return parsed.has_value();
 }
 
+bool run_host_port(std::string_view input) {
+  const auto parsed = host_port::parse(input);
+  if (!parsed)
+    return false;
+  const auto again = host_port::parse(parsed->to_string());
+  require(again && again->host == parsed->host && again->port == parsed->port,
+          "a printed address reads back");
+  return true;
+}
+
 } // namespace
 
 targets url_targets() {
   return {
+    {.name = "host_port",
+     .run = run_host_port,
+     .seeds = {"db:5432", "[::1]:1"}},
     {.name = "postgres_url",
      .run = run_postgres_url,
      .seeds = {"postgres://u:p%40@a:5432,[::1]:5433/db?sslmode=require",
@@ -126,7 +140,7 @@ targets url_targets() {
      .seeds = {"amqp://u:p%40@[::1]:5672/%2f?exchange=e&heartbeat=5"}},
     {.name = "kafka_url",
      .run = run_kafka_url,
-     .seeds = {"kafka://a:9092,b:9092?client.id=c"}},
+     .seeds = {"kafka://a:9092,b:9092?client.id=c@d"}},
     {.name = "http_url",
      .run = run_http_url,
      .seeds

@@ -7,8 +7,8 @@
 #include <thread>
 
 #include "fixture.hpp"
-#include "inbox/transport/broker_url.hpp"
 #include "inbox/transport/streaming_sink.hpp"
+#include "inbox/values/text/url.hpp"
 #include "silent_server.hpp"
 
 using namespace inbox;
@@ -29,7 +29,8 @@ std::string replaced(std::string text, const std::string& part,
 }
 
 std::string with_hosts(const std::string& url, const std::string& hosts) {
-  return replaced(url, unbox(broker_url::parse(url)).hosts, hosts);
+  return replaced(url, unbox(url_parts::parse(url, "broker")).host_list(),
+                  hosts);
 }
 
 std::string without_option(std::string url, const std::string& name) {
@@ -261,7 +262,8 @@ CAF_TEST(a password is checked and appears in no text) {
     return;
   auto& secure = test_broker::secure();
   topic = secure.new_topic();
-  const auto password = unbox(broker_url::parse(secure.url())).password;
+  const auto password
+    = unbox(url_parts::parse(secure.url(), "broker")).password;
   const auto wrong_url = replaced(secure.url(), password, password + "-wrong");
   require_confirmed(*sink_at(secure.url()), numbered(0, 1));
   const auto wrong = impatient_sink(wrong_url);

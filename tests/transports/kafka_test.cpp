@@ -4,7 +4,7 @@
 #include <set>
 
 #include "fixture.hpp"
-#include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/url.hpp"
 #include "shell.hpp"
 
 using namespace inbox;
@@ -14,7 +14,8 @@ namespace {
 
 struct kafka_fixture : transport_fixture {
   std::string kcat(const std::string& words) const {
-    return "kcat -q -b " + unbox(broker_url::parse(broker.url())).hosts + " -t "
+    return "kcat -q -b "
+           + unbox(url_parts::parse(broker.url(), "Kafka")).host_list() + " -t "
            + topic + " " + words;
   }
 
@@ -81,7 +82,7 @@ CAF_TEST(a record that may have been stored is unknown) {
 }
 
 CAF_TEST(a login or TLS that the broker lacks sends nothing in the clear) {
-  const auto hosts = unbox(broker_url::parse(broker.url())).hosts;
+  const auto hosts = unbox(url_parts::parse(broker.url(), "Kafka")).host_list();
   for (const char* start : {"kafka://user:hidden@", "kafkas://"}) {
     const auto secured = unbox(make_sink(start + hosts, {.timeout = 2s}));
     const auto result = secured->send(numbered(0, 1), {}).at(0);

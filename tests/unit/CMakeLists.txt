@@ -75,6 +75,7 @@ inbox_suites(unit_core
     core/values/json_depth_test.cpp
     core/values/row_test.cpp
     core/values/time_test.cpp
+    core/values/url_test.cpp
     core/values/utf8_test.cpp
     core/values/value_test.cpp
   LINK inbox::core

@@ -8,6 +8,7 @@
 
 #ifdef INBOXCTL_WITH_NODES
 #include "inbox/actors/node_port.hpp"
+#include "inbox/values/text/url.hpp"
 
 #include "commands/listening.hpp"
 #endif
@@ -126,10 +127,8 @@ open_node_port(const std::string& address, const node_access_options& options,
   if (!port)
     return inbox::refuse(port.error().code(),
                          with_option_names(port.error().message()));
-  const bool is_ipv6 = here->host.find(':') != std::string::npos;
-  tell.say(std::format("worker nodes can join at {}:{}",
-                       is_ipv6 ? "[" + here->host + "]" : here->host,
-                       port->port()));
+  const inbox::host_port opened{.host = here->host, .port = port->port()};
+  tell.say("worker nodes can join at " + opened.to_string());
   return inbox::remote_workers(*port);
 }
 

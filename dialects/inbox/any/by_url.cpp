@@ -1,6 +1,7 @@
 #include "inbox/any/by_url.hpp"
 
 #include "inbox/settings.hpp"
+#include "inbox/values/text/url.hpp"
 
 #include <algorithm>
 #include <array>
@@ -100,13 +101,6 @@ inbox::pool sqlite_pool([[maybe_unused]] const std::string& url,
 #endif
 }
 
-/// What stands before the first colon; empty without one. The rest may hold a
-/// password, and is shown by no message.
-std::string scheme_of(const std::string& url) {
-  const auto colon = url.find(':');
-  return colon == std::string::npos ? "" : url.substr(0, colon);
-}
-
 std::unexpected<failure> unknown(const std::string& scheme) {
   return refuse(errc::unknown_database,
                 scheme.empty()
@@ -117,7 +111,7 @@ std::unexpected<failure> unknown(const std::string& scheme) {
 } // namespace
 
 inbox::pool pool(const std::string& url, const pool_settings& how) {
-  const auto scheme = scheme_of(url);
+  const std::string scheme{url_scheme(url)};
   if (scheme == "postgres" || scheme == "postgresql")
     return postgres_pool(url, how);
   if (scheme == "mysql" || scheme == "mariadb")

@@ -7,7 +7,7 @@
 
 #include "inbox/http/request_headers.hpp"
 #include "inbox/http/signature.hpp"
-#include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox::http {
 
@@ -44,7 +44,8 @@ expected<std::string> origin_of(const std::string& url) {
 
 /// Our options are in the fragment, because the query belongs to the server.
 expected<void> read_fragment(std::string_view fragment, endpoint& into) {
-  const auto options = broker_url::parse("http://?" + std::string{fragment});
+  const auto options = url_parts::parse("http:?" + std::string{fragment},
+                                        "HTTP");
   if (!options)
     return std::unexpected{options.error()};
   into.token = options->option("token");

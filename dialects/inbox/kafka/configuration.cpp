@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox::kafka {
 
@@ -55,7 +55,7 @@ expected<void> check_option(std::string_view property, bool tls) {
   return {};
 }
 
-void add_login(const broker_url& url, bool tls, property_map& properties) {
+void add_login(const url_parts& url, bool tls, property_map& properties) {
   if (!url.user.empty() || !url.password.empty()) {
     properties["sasl.username"] = url.user;
     properties["sasl.password"] = url.password;
@@ -70,13 +70,14 @@ void add_login(const broker_url& url, bool tls, property_map& properties) {
     properties.emplace("ssl.endpoint.identification.algorithm", "https");
 }
 
-expected<property_map> properties_of(const broker_url& url) {
+expected<property_map> properties_of(const url_parts& url) {
   if (url.scheme != "kafka" && url.scheme != "kafkas")
     return invalid_url("must begin with kafka:// or kafkas://");
-  if (url.hosts.empty() || !url.path.empty())
+  const auto servers = url.host_list();
+  if (servers.empty() || !url.path.empty())
     return invalid_url("must name hosts and no path: kafka://a:9092,b:9092");
   const bool tls = url.scheme == "kafkas";
-  property_map properties{{"bootstrap.servers", url.hosts}};
+  property_map properties{{"bootstrap.servers", servers}};
   for (const auto& [option, value] : url.options) {
     const auto property = property_of(option);
     if (auto allowed = check_option(property, tls); !allowed)
@@ -108,7 +109,7 @@ expected<void> set_all(rd_kafka_conf_t* conf, const property_map& properties) {
 } // namespace
 
 expected<configuration> configuration::parse(std::string_view url) {
-  auto properties = broker_url::parse(url).and_then(properties_of);
+  auto properties = url_parts::parse(url, "Kafka").and_then(properties_of);
   if (!properties)
     return std::unexpected{properties.error()};
   configuration parsed;

@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <cstdint>
 
-#include "inbox/transport/broker_url.hpp"
 #include "inbox/values/text/lists.hpp"
-#include "inbox/values/text/numbers.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox::nats {
 
@@ -15,44 +13,30 @@ namespace {
 /// The server closes a connection whose protocol line exceeds 4096 bytes.
 constexpr std::size_t longest_subject = 3000;
 
-std::unexpected<failure> invalid_url(const std::string& why) {
-  return refuse(errc::invalid_setting, "the NATS URL " + why);
-}
-
-bool is_port(std::string_view text) {
-  return parse_number<std::uint16_t>(text).value_or(0) != 0;
-}
-
 bool is_host(std::string_view host) {
-  const bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
-  if (is_ipv6)
-    host = host.substr(1, host.size() - 2);
-  return !host.empty() && std::ranges::all_of(host, [=](unsigned char c) {
-    return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_'
-           || (is_ipv6 && c == ':');
+  return !host.empty() && std::ranges::all_of(host, [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_' || c == ':';
   });
 }
 
-expected<void> read_servers(std::string_view hosts, address& into) {
-  for (const auto each : split_at(hosts, ',')) {
-    std::string server{each};
-    if (each.ends_with(']') || each.find(':') == std::string_view::npos)
-      server += ":4222";
-    const auto colon = server.rfind(':');
-    if (!is_host(server.substr(0, colon)) || !is_port(server.substr(colon + 1)))
-      return invalid_url("has an invalid host or port; write "
-                         "nats://user:password@host:4222");
+expected<void> read_servers(const url_parts& url, address& into) {
+  for (auto each : url.hosts) {
+    if (!is_host(each.host))
+      return url.invalid(
+        "has an invalid host; write nats://user:password@host:4222");
+    each.port = each.port.value_or(4222);
+    const auto server = each.to_string();
     into.description += (into.servers.empty() ? "nats at " : ",") + server;
     into.servers.push_back("nats://" + server);
   }
   return {};
 }
 
-expected<address> address_of(const broker_url& url) {
+expected<address> address_of(const url_parts& url) {
   if (url.scheme != "nats" && url.scheme != "natss")
-    return invalid_url("must begin with nats://, or natss:// for TLS");
+    return url.invalid("must begin with nats://, or natss:// for TLS");
   if (!url.path.empty())
-    return invalid_url("has a path; a message's name is its subject");
+    return url.invalid("has a path; a message's name is its subject");
   address result;
   result.user = url.user;
   result.password = url.password;
@@ -62,19 +46,19 @@ expected<address> address_of(const broker_url& url) {
   result.key_file = url.option("key_file");
   result.credentials_file = url.option("credentials_file");
   if (result.cert_file.empty() != result.key_file.empty())
-    return invalid_url("needs both cert_file and key_file, or neither");
+    return url.invalid("needs both cert_file and key_file, or neither");
   if (!result.requires_tls && !(result.ca_file + result.cert_file).empty())
-    return invalid_url("has TLS options, so it must begin with natss://");
+    return url.invalid("has TLS options, so it must begin with natss://");
   return url
     .allow_only({"ca_file", "cert_file", "key_file", "credentials_file"})
-    .and_then([&] { return read_servers(url.hosts, result); })
+    .and_then([&] { return read_servers(url, result); })
     .transform([&] { return result; });
 }
 
 } // namespace
 
 expected<address> read_address(std::string_view url) {
-  return broker_url::parse(url).and_then(address_of);
+  return url_parts::parse(url, "NATS").and_then(address_of);
 }
 
 expected<void> check_subject(std::string_view subject, bool allow_wildcards) {

@@ -7,6 +7,7 @@
 
 #include "inbox/values/error.hpp"
 #include "inbox/values/login_refusals.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox::redis {
 
@@ -31,10 +32,11 @@ struct address {
 /// be missing, or `redis:?socket=/path`. The number of a database applies
 /// to streams only: Pub/Sub channels are shared by the whole server.
 /// `rediss://` uses TLS, and takes `ca_file`, `cert_file` and `key_file`.
-/// @param has_other_options whether the caller checks for unknown options.
 /// @returns `errc::unknown_database` for anything else. The message shows
 ///          nothing that may be a password.
-expected<address> read_address(std::string_view url,
-                               bool has_other_options = false);
+expected<address> read_address(std::string_view url);
+
+/// Reads the server's part of a URL. The caller checks for unknown options.
+expected<address> address_of(const url_parts& url);
 
 } // namespace inbox::redis

@@ -1,6 +1,5 @@
 #include "inbox/redis/stream_url.hpp"
 
-#include "inbox/transport/broker_url.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::redis {
@@ -13,7 +12,7 @@ std::unexpected<failure> invalid_option(const std::string& name,
                 "the option " + name + " of a Redis URL must be " + allowed);
 }
 
-expected<void> read_count(const broker_url& url, const std::string& name,
+expected<void> read_count(const url_parts& url, const std::string& name,
                           std::uint64_t& into) {
   if (!url.options.contains(name))
     return {};
@@ -25,7 +24,7 @@ expected<void> read_count(const broker_url& url, const std::string& name,
   return {};
 }
 
-expected<void> read_options(const broker_url& url, stream_url& into) {
+expected<void> read_options(const url_parts& url, stream_url& into) {
   const auto create = url.option("create_streams", "true");
   if (create != "true" && create != "false")
     return invalid_option("create_streams", "true or false");
@@ -42,15 +41,10 @@ expected<void> read_options(const broker_url& url, stream_url& into) {
 } // namespace
 
 expected<stream_url> read_stream_url(std::string_view url) {
-  // Pub/Sub writes a socket without the slashes.
-  const auto text = url.starts_with("redis:?")
-                      ? "redis://" + std::string{url.substr(url.find('?'))}
-                      : std::string{url};
-  const auto parts = broker_url::parse(text);
+  const auto parts = url_parts::parse(url, "Redis");
   if (!parts)
     return std::unexpected(parts.error());
-  auto server = read_address(parts->scheme + text.substr(parts->scheme.size()),
-                             true);
+  auto server = address_of(*parts);
   if (!server)
     return refuse(errc::invalid_setting, server.error().message());
   stream_url result{.server = std::move(*server)};

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/url.hpp"
 
 #ifdef INBOX_WITH_REDIS
 #include "inbox/redis/transport.hpp"
@@ -78,7 +79,7 @@ constexpr std::array transports{
 };
 
 expected<const transport*> find_transport(std::string_view url) {
-  const auto scheme = in_lower_case(url.substr(0, url.find(':')));
+  const auto scheme = in_lower_case(url_scheme(url));
   const auto* found = std::ranges::find_if(transports, [&](const auto& known) {
     return scheme == known.scheme || scheme == std::string{known.scheme} + "s";
   });

@@ -1,6 +1,7 @@
 #include "inbox/transport/relay_settings.hpp"
 
-#include "inbox/transport/broker_url.hpp"
+#include "inbox/values/text/letter_case.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox {
 
@@ -15,8 +16,7 @@ std::string topic_for(std::string pattern, std::string_view name) {
 }
 
 std::string cloudevents_prefix_for(std::string_view url) {
-  const auto parsed = broker_url::parse(url);
-  const std::string scheme = parsed ? parsed->scheme : "";
+  const auto scheme = in_lower_case(url_scheme(url));
   if (scheme.starts_with("amqp"))
     return "cloudEvents_";
   return scheme.starts_with("kafka") || scheme.starts_with("redis") ? "ce_"

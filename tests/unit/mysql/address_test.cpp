@@ -33,6 +33,9 @@ CAF_TEST(a URL is read) {
   CAF_CHECK_EQUAL(local.socket, "/run/mysqld/mysqld.sock");
   CAF_CHECK_EQUAL(
     unbox(read_address("mysql://me@/app?socket=%2Ftmp%2Fs")).socket, "/tmp/s");
+  CAF_CHECK_EQUAL(
+    unbox(read_address("mysql://db:1/app?socket=/run/db@2")).socket,
+    "/run/db@2");
 }
 
 CAF_TEST(a description holds no credential and no path - C-117) {
@@ -57,7 +60,8 @@ CAF_TEST(a URL that cannot be read is refused without a password in the words) {
     {"mysql://me:s3cret@db:0/app", errc::invalid_setting},
     {"mysql://me:s3cret@db:99999/app", errc::invalid_setting},
     {"mysql://me:s3/cret@db/app", errc::invalid_setting},
-    {"mysql://me:s3@cret@db/app", errc::invalid_setting},
+    {"mysql://me:s3?cret@db/app", errc::invalid_setting},
+    {"mysql://me:s3cret@a,b/app", errc::invalid_setting},
     {"mysql://me:s3cret%@db/app", errc::invalid_setting},
     {"mysql://me:s3cret@db/app?tls=maybe", errc::invalid_setting},
     {"mysql://me:s3cret@db/app?key=k.pem", errc::invalid_setting},

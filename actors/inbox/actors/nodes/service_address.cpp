@@ -1,30 +1,22 @@
 #include "inbox/actors/nodes/service_address.hpp"
 
-#include <charconv>
-
 #include <unistd.h>
 
 #include "inbox/actors/nodes/tls.hpp"
+#include "inbox/values/text/url.hpp"
 
 namespace inbox::actors {
 
 namespace {
 
 expected<service_address> read_address(const std::string& text) {
-  const auto colon = text.rfind(':');
-  service_address at;
-  const char* end = text.data() + text.size();
-  if (colon == std::string::npos || colon == 0
-      || std::from_chars(text.data() + colon + 1, end, at.port).ptr != end
-      || at.port == 0)
+  const auto at = host_port::parse(text);
+  if (!at || at->host.empty() || at->port.value_or(0) == 0)
     return refuse(errc::invalid_setting,
                   "\"" + text
                     + "\" is not a service's address; write host:port, as in "
                       "127.0.0.1:4711");
-  at.host = text.substr(0, colon);
-  if (at.host.starts_with('[') && at.host.ends_with(']'))
-    at.host = at.host.substr(1, at.host.size() - 2);
-  return at;
+  return service_address{.host = at->host, .port = *at->port};
 }
 
 } // namespace
