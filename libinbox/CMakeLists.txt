@@ -283,7 +283,6 @@ inbox_library(core
     inbox/values/detail/json_depth.cpp
     inbox/values/detail/shell_quote.cpp
     inbox/values/detail/small_file.cpp
-    inbox/values/detail/text_decoder.cpp
     inbox/values/error.cpp
     inbox/values/escape.cpp
     inbox/values/fault_point.cpp
@@ -293,6 +292,7 @@ inbox_library(core
     inbox/values/log.cpp
     inbox/values/password.cpp
     inbox/values/row.cpp
+    inbox/values/text/plain_text.cpp
     inbox/values/text/url.cpp
     inbox/values/time.cpp
     inbox/values/trace.cpp
@@ -425,7 +425,6 @@ inbox_library(core
     inbox/values/detail/shell_quote.hpp
     inbox/values/detail/small_file.hpp
     inbox/values/detail/temporary_handle.hpp
-    inbox/values/detail/text_decoder.hpp
     inbox/values/detail/time_input.hpp
     inbox/values/error.hpp
     inbox/values/escape.hpp

@@ -81,6 +81,7 @@ add_library(inboxctl_parts STATIC
   adopt/report.cpp
   commands/enqueued_jobs.cpp
   escaped_output.cpp
+  input/iconv_decoder.cpp
   input/payload_parser.cpp
   input/read_payloads.cpp
   input/spool.cpp

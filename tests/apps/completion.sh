@@ -58,6 +58,7 @@ expect "mails" inboxctl serve ""
 expect "orders" inboxctl relay o
 expect "mails orders" inboxctl --json stats ""
 expect "--until-empty" inboxctl serve mails --un
+expect "--encoding" inboxctl enqueue mails --enc
 expect "debug error info warning" inboxctl --log-level ""
 expect "drop list resend show" inboxctl outbox ""
 expect "ask discard erase list mail resend send set-aside show" inboxctl actor ""

@@ -21,13 +21,18 @@ std::string replaced(std::string text, const std::string& from,
   return text;
 }
 
-/// ASCII text in the forms that editors and shells save.
+/// Text in the forms that editors save as UTF-8.
 texts saved_forms(const std::string& text) {
-  const auto crlf = replaced(text, "\n", "\r\n");
-  std::string utf16 = "\xff\xfe";
-  for (const char next : crlf)
+  return {"\xef\xbb\xbf" + text, replaced(text, "\n", "\r\n"),
+          replaced(text, "\n", "\r")};
+}
+
+/// Latin-1 text as UTF-16LE, without a byte order mark.
+std::string as_utf16(const std::string& text) {
+  std::string utf16;
+  for (const char next : text)
     utf16 += {next, '\0'};
-  return {"\xef\xbb\xbf" + text, crlf, replaced(text, "\n", "\r"), utf16};
+  return utf16;
 }
 
 /// Reads and deletes the jobs of the queue "bare".
@@ -122,13 +127,73 @@ CAF_TEST(an error after the commit says that the jobs were enqueued) {
   CAF_CHECK_EQUAL(take_payloads(*at), texts{"1"});
 }
 
-CAF_TEST(plain lines keep a BOM and warn about it) {
+CAF_TEST(lines of text give the same jobs however they were saved) {
   const auto at = sqlite_place(bare_queue());
-  const texts command{"enqueue", "bare", "--lines"};
-  CAF_CHECK(at->run(command, "\xef\xbb\xbfx\r\n\ny").says("byte order mark"));
-  CAF_CHECK_EQUAL(take_payloads(*at), (texts{"\xef\xbb\xbfx\r", "", "y"}));
-  CAF_CHECK(!at->run(command, "x\n").says("byte order mark"));
-  CAF_CHECK(at->run(command, "x\r\n").says("CRLF"));
+  for (const auto& input : saved_forms(" x\u00e9 \n\ny\n")) {
+    CAF_CHECK_EQUAL(at->run({"enqueue", "bare", "--lines"}, input).code, 0);
+    CAF_CHECK_EQUAL(take_payloads(*at), (texts{" x\u00e9 ", "", "y"}));
+  }
+  CAF_CHECK_EQUAL(at->run({"enqueue", "bare", "--lines"}, "\ufeff").code, 0);
+  CAF_CHECK_EQUAL(take_payloads(*at), texts{});
+}
+
+CAF_TEST(binary lines and whole payloads keep every byte) {
+  const auto at = sqlite_place(bare_queue());
+  const auto first = "\ufeffx\0\xff\r"s;
+  at->run({"enqueue", "bare", "--lines", "--binary"}, first + "\n\ny");
+  at->run({"enqueue", "bare"}, first + "\n");
+  CAF_CHECK(take_payloads(*at) == (texts{first, "", "y", first + "\n"}));
+}
+
+CAF_TEST(lines in another encoding need its name) {
+  const auto at = sqlite_place(bare_queue());
+  const std::string latin1 = "1\r\n\"Zo\xeb\"\r\n";
+  const struct {
+    std::string input;
+    std::string encoding;
+    std::string error;
+  } cases[] = {
+    {latin1, "WINDOWS-1252", "standard input: line 2 is not UTF-8"},
+    {"\xff\xfe" + as_utf16(latin1), "UTF-16", "as UTF-16 does"},
+    {"\xff\xfe" + as_utf16(latin1), "utf-16le", "as UTF-16 does"},
+    {as_utf16(latin1), "UTF-16LE", "as UTF-16 does"},
+  };
+  for (const auto* format : {"--lines", "--jsonl"})
+    for (const auto& c : cases) {
+      const auto ended = at->run({"enqueue", "bare", format}, c.input);
+      CAF_CHECK_EQUAL(ended.code, 1);
+      CAF_CHECK(ended.says(c.error) && ended.says("--encoding"));
+      at->run({"enqueue", "bare", format, "--encoding", c.encoding}, c.input);
+      CAF_CHECK_EQUAL(take_payloads(*at), (texts{"1", "\"Zo\u00eb\""}));
+    }
+}
+
+CAF_TEST(a whole payload is converted with its line ends) {
+  const auto at = sqlite_place(bare_queue());
+  const std::string padding(100'000, 'x');
+  at->run({"enqueue", "bare", "--encoding", "UTF-16LE"},
+          "\xff\xfe" + as_utf16(padding + "\xeb\r\n"));
+  // This encoding waits for an accent after each letter.
+  at->run({"enqueue", "bare", "--encoding", "WINDOWS-1258"}, "a");
+  CAF_CHECK(take_payloads(*at) == (texts{padding + "\u00eb\r\n", "a"}));
+}
+
+CAF_TEST(a wrong encoding is named and no job is enqueued) {
+  const auto at = sqlite_place(bare_queue());
+  const auto run = [&](const char* encoding, const std::string& input) {
+    return at->run({"enqueue", "bare", "--lines", "--encoding", encoding},
+                   input);
+  };
+  for (const auto* name : {"klingon", ""}) {
+    const auto unknown = run(name, "x\n");
+    CAF_CHECK_EQUAL(unknown.code, 2);
+    CAF_CHECK(unknown.says("is unknown; use a name that `iconv --list`"));
+  }
+  CAF_CHECK(
+    run("ASCII", "x\ny\xe9\n").says("line 2 is not valid ASCII (at byte 4 "));
+  CAF_CHECK(run("UTF-16LE", as_utf16("x\n") + "y")
+              .says("line 2 is not valid UTF-16LE (at byte 5 "));
+  CAF_CHECK_EQUAL(take_payloads(*at), texts{});
 }
 
 CAF_TEST(more lines than fit into memory are enqueued in order) {
@@ -213,6 +278,24 @@ CAF_TEST(the configuration and saved tables load however they were saved) {
       write_file(file, text);
       CAF_CHECK_EQUAL(
         at->run({"check", "--saved", "tables.json", "--offline"}).code, 0);
+    }
+  }
+}
+
+CAF_TEST(the configuration and saved tables in another encoding are refused) {
+  const auto at = sqlite_place(lease_queue());
+  CAF_REQUIRE_EQUAL(at->run({"check", "--saved", "tables.json"}).code, 0);
+  for (const std::string name : {"tables.json", "inboxctl.toml"}) {
+    const auto file = at->folder() / name;
+    const auto text = contents(file);
+    for (const auto& bytes :
+         {"\xff\xfe" + as_utf16(text), as_utf16(text), "# Zo\xeb\n" + text}) {
+      write_file(file, bytes);
+      const auto ended = at->run(
+        {"check", "--saved", "tables.json", "--offline"});
+      CAF_CHECK_EQUAL(ended.code, 2);
+      CAF_CHECK(ended.says(name + ": line 1 is not UTF-8"));
+      CAF_CHECK(ended.says("save the file as UTF-8"));
     }
   }
 }

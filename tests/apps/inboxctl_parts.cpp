@@ -9,6 +9,7 @@
 #include "program/batch_answer.hpp"
 #include "program/find.hpp"
 #include "program/lines.hpp"
+#include "program/worker_protocol.hpp"
 #include "secrets.hpp"
 #include "text_table.hpp"
 
@@ -242,4 +243,12 @@ CAF_TEST(a password is taken out and the rest stays) {
     CAF_CHECK_EQUAL(without_passwords(text), shown);
   CAF_CHECK_EQUAL(without_credentials("no file ada:secret@h; make it"),
                   "no file ada:***@h; make it");
+}
+
+CAF_TEST(a program may write a byte order mark but no other encoding) {
+  using namespace std::string_view_literals;
+  CAF_CHECK(read_worker_line("\ufeff{\"ready\":true}\r").has_value());
+  CAF_CHECK(refusal(read_worker_line("\xff\xfe{\0}\0"sv))
+              .message()
+              .contains("set the program's output to UTF-8"));
 }

@@ -132,7 +132,7 @@ CAF_TEST(a payload arrives octet by octet) {
   });
 }
 
-CAF_TEST(each line is a payload and a carriage return belongs to it) {
+CAF_TEST(each line is a payload without its line end) {
   for_each_place(lease_queue(), [](const place& at) {
     const auto ended = at.run({"enqueue", "emails", "--lines", "--json"},
                               "one\r\n\nthree\n");
@@ -140,7 +140,7 @@ CAF_TEST(each line is a payload and a carriage return belongs to it) {
     CAF_CHECK_EQUAL(ended.json()["ids"].size(), 3u);
     const auto rows = at.sql("SELECT body FROM @jobs ORDER BY id");
     CAF_REQUIRE_EQUAL(rows->size(), 3u);
-    CAF_CHECK(rows->at(0, 0).as_octets() == "one\r");
+    CAF_CHECK(rows->at(0, 0).as_octets() == "one");
     CAF_CHECK(rows->at(1, 0).as_octets() == "");
     CAF_CHECK(rows->at(2, 0).as_octets() == "three");
     CAF_CHECK_EQUAL(at.run({"enqueue", "emails", "--lines", "--json"}).out,

@@ -124,8 +124,8 @@ CAF_TEST(a password file has one line of text) {
   CAF_CHECK(mentions(refusal(read()), "No such file"));
   CAF_REQUIRE_EQUAL(::mkfifo(file.path.c_str(), 0600), 0);
   CAF_CHECK(mentions(refusal(read()), "not a regular file"));
-  for (const auto& bytes : {"p "s, "p \n"s, " \np \r\n \n"s, "\xEF\xBB\xBFp "s,
-                            "\xFF\xFEp\0 \0\r\0\n\0"s}) {
+  for (const auto& bytes :
+       {"p "s, "p \n"s, " \np \r\n \n"s, "\xEF\xBB\xBFp "s}) {
     file.write(bytes);
     CAF_CHECK_EQUAL(unbox(read()), "p ");
   }

@@ -8,14 +8,12 @@
 #include "inbox/rabbitmq/properties.hpp"
 #include "inbox/test/seed.hpp"
 #include "inbox/values/detail/shell_quote.hpp"
-#include "inbox/values/detail/text_decoder.hpp"
 #include "inbox/values/escape.hpp"
 #include "inbox/values/log.hpp"
 
 #include "targets.hpp"
 
 using namespace inbox;
-using namespace std::string_literals;
 
 namespace {
 
@@ -76,22 +74,6 @@ CAF_TEST(deep nesting in place of any string exhausts no stack) {
         input.replace(at + 1, seed.find('"', at + 2) - at, nested);
         CAF_CHECK_EQUAL(violation(target, input).substr(0, 200), "");
       }
-}
-
-CAF_TEST(every encoding decodes to the same text) {
-  for (const auto& bytes :
-       {"\xef\xbb\xbfx\u00e9\r\n\u20ac\U0001f600\r"s,
-        "\xff\xfex\0\xe9\0\r\0\n\0\xac\x20\x3d\xd8\0\xde\n\0"s,
-        "\xfe\xff\0x\0\xe9\0\r\x20\xac\xd8\x3d\xde\0\0\n"s,
-        "x\0\xe9\0\n\0\xac\x20\x3d\xd8\0\xde\n\0"s,
-        "\xff\xfe\0\0x\0\0\0\xe9\0\0\0\n\0\0\0\xac\x20\0\0\0\xf6\1\0\n\0\0\0"s})
-    CAF_CHECK_EQUAL(detail::decode_text(bytes), "x\u00e9\n\u20ac\U0001f600\n");
-}
-
-CAF_TEST(malformed wide text does not decode to valid text) {
-  CAF_CHECK_EQUAL(detail::decode_text("x\0\x3d\xd8y\0"s), "x\xffy");
-  CAF_CHECK_EQUAL(detail::decode_text("x\0\0\xdey\0"s), "x\xffy");
-  CAF_CHECK_EQUAL(detail::decode_text("x\0y"s), "x\xff");
 }
 
 CAF_TEST(logs and printed commands escape direction marks but not joiners) {

@@ -28,6 +28,8 @@ struct enqueue_options {
   std::string file;
   bool lines = false;
   bool jsonl = false;
+  bool binary = false;
+  std::optional<std::string> encoding;
   std::uint32_t count = 1;
   std::uint64_t max_payload_size = default_max_payload_size;
   std::size_t max_depth = inbox::json_depth_limit();
@@ -44,6 +46,7 @@ constexpr auto enqueue_example
     "  inboxctl enqueue emails --payload hello --header lang=en --delay 10s\n"
     "  inboxctl enqueue emails --jsonl --file emails.jsonl\n"
     "  inboxctl enqueue emails --lines < addresses.txt\n"
+    "  inboxctl enqueue emails --lines --encoding UTF-16 < addresses.txt\n"
     "  inboxctl enqueue thumbnails --payload cat.png --wait\n"
     "  inboxctl enqueue pages --lines --then books --then-payload 7 < pages";
 
@@ -52,10 +55,12 @@ constexpr auto enqueue_example
 payload_source source_of(const enqueue_options& how, const inbox::table& t) {
   return {.text = t.is_row_mode() ? std::string{} : how.row.payload,
           .file = how.file,
-          .format = how.jsonl   ? input_format::jsonl
-                    : how.lines ? input_format::lines
-                                : input_format::whole,
-          .max_size = how.max_payload_size};
+          .format = how.jsonl    ? input_format::jsonl
+                    : how.binary ? input_format::binary_lines
+                    : how.lines  ? input_format::lines
+                                 : input_format::whole,
+          .max_size = how.max_payload_size,
+          .encoding = how.encoding};
 }
 
 inbox::failure with_note(const inbox::failure& error, const std::string& note) {
@@ -184,10 +189,18 @@ void add_payload_options(CLI::App& to, enqueue_options& how) {
   auto* file = to.add_option("--file", how.file, "Read the payload from a file")
                  ->type_name("F");
   auto* lines = to.add_flag("--lines", how.lines,
-                            "Each line is a payload, byte for byte");
+                            "Each line of text is a payload");
   auto* jsonl = to.add_flag(
     "--jsonl", how.jsonl,
     "Each line is a JSON payload; blank lines are skipped");
+  auto* encoding = to.add_option("--encoding", how.encoding,
+                                 "Convert the input from this encoding to "
+                                 "UTF-8; `iconv --list` has the names")
+                     ->type_name("NAME");
+  to.add_flag("--binary", how.binary,
+              "With --lines: split at LF, and keep every other byte")
+    ->needs(lines)
+    ->excludes(encoding);
   payload->excludes(file)->excludes(lines)->excludes(jsonl);
   lines->excludes(jsonl);
 }

@@ -7,7 +7,7 @@
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/monitor/ui.hpp"
 #include "inbox/values/detail/small_file.hpp"
-#include "inbox/values/detail/text_decoder.hpp"
+#include "inbox/values/text/plain_text.hpp"
 
 #include "commands/service_figures.hpp"
 #include "json_text.hpp"
@@ -59,12 +59,13 @@ expected<std::string> check_token(const std::string& where, std::string token) {
 /// Empty where none is given.
 expected<std::string> read_token(const ui_options& how) {
   if (how.token_file) {
-    const auto bytes = inbox::detail::read_small_file(*how.token_file);
-    if (!bytes && bytes.error().code() == errc::too_large)
+    const auto bytes = inbox::detail::read_small_file(*how.token_file)
+                         .and_then(inbox::to_plain_text);
+    if (!bytes && bytes.error().code() != errc::invalid_config)
       return inbox::refuse(errc::invalid_setting, "--token-file "
                                                     + *how.token_file + ": "
                                                     + bytes.error().message());
-    std::istringstream file{inbox::detail::decode_text(bytes.value_or(""))};
+    std::istringstream file{bytes.value_or("")};
     std::string line;
     if (!std::getline(file, line))
       return inbox::refuse(

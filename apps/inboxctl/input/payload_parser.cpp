@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/detail/json_depth.hpp"
-#include "inbox/values/utf8.hpp"
 
 #include "octets.hpp"
 
@@ -17,13 +16,13 @@ using inbox::expected;
 
 namespace {
 
-/// Files that were concatenated have a BOM at the start of later lines.
+/// The JSON parser skips a BOM after spaces too, so none must stay there.
 std::string_view trim_json_line(std::string_view line) {
-  constexpr std::string_view bom = "\xef\xbb\xbf";
-  while (line.starts_with(bom) || line.starts_with(' ')
-         || line.starts_with('\t'))
-    line.remove_prefix(line.starts_with(bom) ? bom.size() : 1);
-  return line.substr(0, line.find_last_not_of(" \t") + 1);
+  for (auto size = std::string_view::npos; size != line.size();) {
+    size = line.size();
+    line = inbox::without_outer_space(inbox::without_bom(line));
+  }
+  return line;
 }
 
 /// Describes the error without quoting the text, which may hold secrets.
@@ -39,7 +38,7 @@ std::string json_error(std::string_view text, std::size_t indent) {
   } catch (const nlohmann::json::out_of_range&) {
     return "a number is out of range";
   }
-  return "it contains a NUL byte";
+  return "syntax error";
 }
 
 expected<void> check_json_line(std::string_view text, std::uint64_t line,
@@ -49,14 +48,8 @@ expected<void> check_json_line(std::string_view text, std::uint64_t line,
       errc::too_large,
       inbox::detail::too_deep_message(std::format("line {}", line))
         + "; raise the limit with --max-depth");
-  // The JSON parser takes a NUL for the end of its input.
-  if (text.find('\0') == std::string_view::npos && nlohmann::json::accept(text))
+  if (nlohmann::json::accept(text))
     return {};
-  if (!inbox::is_utf8(text))
-    return inbox::refuse(errc::undecodable,
-                         std::format("line {} is not valid UTF-8 or UTF-16; "
-                                     "save the input as UTF-8",
-                                     line));
   return inbox::refuse(errc::undecodable,
                        std::format("line {} is not valid JSON ({}); write one "
                                    "complete JSON value per line",
@@ -66,23 +59,51 @@ expected<void> check_json_line(std::string_view text, std::uint64_t line,
 } // namespace
 
 payload_parser::payload_parser(input_format format, std::uint64_t max_size,
-                               consumer on_payload)
-  : format_{format}, max_size_{max_size}, on_payload_{std::move(on_payload)} {}
+                               consumer on_payload,
+                               std::optional<iconv_decoder> decoder)
+  : format_{format},
+    max_size_{max_size},
+    on_payload_{std::move(on_payload)},
+    decoder_{std::move(decoder)} {}
 
 expected<void> payload_parser::add(std::string_view bytes) {
-  return format_ == input_format::jsonl ? split(decoder_.add(bytes))
-                                        : split(bytes);
+  if (!decoder_)
+    return split(bytes);
+  std::string text;
+  const bool is_valid = decoder_->add(bytes, text);
+  return split_decoded(text, is_valid);
 }
 
 expected<void> payload_parser::finish() {
-  return split(decoder_.finish()).and_then([this] {
+  std::string text;
+  const bool is_valid = !decoder_ || decoder_->finish(text);
+  return split_decoded(text, is_valid).and_then([this] {
     const bool has_payload = format_ == input_format::whole
-                             || !payload_.empty();
+                             || !payload().empty();
     return has_payload ? end_payload() : expected<void>{};
   });
 }
 
+bool payload_parser::has_text_lines() const {
+  return format_ == input_format::lines || format_ == input_format::jsonl;
+}
+
+/// The text before an invalid sequence is split first, to count its lines.
+expected<void> payload_parser::split_decoded(std::string_view text,
+                                             bool is_valid) {
+  if (auto done = split(text); !done || is_valid)
+    return done;
+  return inbox::refuse(
+    errc::undecodable,
+    std::format("{} is not valid {} (at byte {} of the input); repair the "
+                "input, or name another --encoding",
+                place(), decoder_->encoding(), decoder_->offset() + 1));
+}
+
 expected<void> payload_parser::split(std::string_view text) {
+  std::string filtered;
+  if (has_text_lines())
+    text = filtered = line_ends_.add(text);
   while (!text.empty()) {
     const auto end = format_ == input_format::whole ? std::string_view::npos
                                                     : text.find('\n');
@@ -101,26 +122,46 @@ expected<void> payload_parser::split(std::string_view text) {
   return {};
 }
 
+/// Files that were concatenated have a BOM at the start of later lines too.
+std::string_view payload_parser::payload() const {
+  return has_text_lines() || decoder_ ? inbox::without_bom(payload_)
+                                      : std::string_view{payload_};
+}
+
 expected<void> payload_parser::end_payload() {
-  if (format_ != input_format::jsonl)
-    return on_payload_(payload_, line_);
-  const auto text = trim_json_line(payload_);
+  if (!has_text_lines())
+    return on_payload_(payload(), line_);
+  if (const auto checked = inbox::check_text_line(payload_, line_); !checked)
+    return inbox::refuse(
+      errc::undecodable,
+      checked.error().message()
+        + "; save the input as UTF-8, or name its encoding, as in --encoding "
+          "UTF-16 or --encoding WINDOWS-1252"
+        + (format_ == input_format::lines ? ", or pass --binary" : ""));
+  return format_ == input_format::jsonl ? end_json_line(payload())
+                                        : on_payload_(payload(), line_);
+}
+
+expected<void> payload_parser::end_json_line(std::string_view line) {
+  const auto text = trim_json_line(line);
   if (text.empty())
     return {};
-  const auto indent = static_cast<std::size_t>(text.data() - payload_.data());
+  const auto indent = static_cast<std::size_t>(text.data() - line.data());
   if (auto checked = check_json_line(text, line_, indent); !checked)
     return checked;
   return on_payload_(text, line_);
+}
+
+std::string payload_parser::place() const {
+  return format_ == input_format::whole ? "the payload"
+                                        : std::format("line {}", line_);
 }
 
 inbox::failure payload_parser::too_large() const {
   return {errc::too_large,
           std::format("{} is larger than the limit of {}; raise the limit with "
                       "--max-payload-size",
-                      format_ == input_format::whole
-                        ? "the payload"
-                        : std::format("line {}", line_),
-                      size_text(max_size_))};
+                      place(), size_text(max_size_))};
 }
 
 } // namespace inboxctl

@@ -54,34 +54,19 @@ expected<void> parse_source(const payload_source& source,
   return parse_stream(file.number(), parser);
 }
 
-void warn_of_kept_bytes(std::string_view first_line, const reporter& output) {
-  if (inbox::detail::starts_with_bom(first_line))
-    output.log({.level = inbox::log_level::warning,
-                .text = "the input begins with a byte order mark (BOM), which "
-                        "--lines keeps in the first payload; save the input as "
-                        "UTF-8 without a BOM, or use --jsonl",
-                .fields = {}});
-  else if (first_line.ends_with('\r'))
-    output.log({.level = inbox::log_level::warning,
-                .text = "the input has CRLF line ends, and --lines keeps the "
-                        "CR in each payload; save it with LF line ends, or use "
-                        "--jsonl",
-                .fields = {}});
-}
-
 expected<spool> spool_payloads(const payload_source& source,
+                               std::optional<iconv_decoder> decoder,
                                const reporter& output) {
   spool payloads;
   progress shown{output, "lines read", 0};
   const auto keep = [&](std::string_view payload, std::uint64_t line) {
-    if (source.format == input_format::lines && line == 1)
-      warn_of_kept_bytes(payload, output);
     if (source.format != input_format::whole)
       shown.at(line);
     return payloads.add(payload, line);
   };
   try {
-    payload_parser parser{source.format, source.max_size, keep};
+    payload_parser parser{source.format, source.max_size, keep,
+                          std::move(decoder)};
     return parse_source(source, parser).transform([&] {
       return std::move(payloads);
     });
@@ -98,12 +83,20 @@ expected<spool> spool_payloads(const payload_source& source,
 
 expected<spool> read_payloads(const payload_source& source,
                               const reporter& output) {
+  std::optional<iconv_decoder> decoder;
+  if (source.encoding) {
+    auto opened = iconv_decoder::open(*source.encoding);
+    if (!opened)
+      return std::unexpected{std::move(opened.error())};
+    decoder = std::move(*opened);
+  }
   const auto name = source.text           ? "--payload"
                     : source.file.empty() ? "standard input"
                                           : source.file;
-  return spool_payloads(source, output).transform_error([&](const auto& error) {
-    return inbox::failure{error.code(), name + ": " + error.message()};
-  });
+  return spool_payloads(source, std::move(decoder), output)
+    .transform_error([&](const auto& error) {
+      return inbox::failure{error.code(), name + ": " + error.message()};
+    });
 }
 
 } // namespace inboxctl

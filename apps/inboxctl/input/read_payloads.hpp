@@ -15,11 +15,12 @@ struct payload_source {
   std::string file{};                ///< empty for standard input
   input_format format = input_format::whole;
   std::uint64_t max_size = default_max_payload_size;
+  std::optional<std::string> encoding{}; ///< a name for iconv
 };
 
 /// Reads and validates the whole input, and shows progress meanwhile.
 /// @returns the payloads with their line numbers, or the first error, whose
-///          message begins with the name of the input.
+///          message begins with the name of the input or of the wrong option.
 inbox::expected<spool> read_payloads(const payload_source& source,
                                      const reporter& output);
 

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "inbox/values/text/plain_text.hpp"
+
 namespace inboxctl {
 
 /// The text of each member's value, by the member's name as it is written.
@@ -14,12 +16,7 @@ using json_members = std::map<std::string_view, std::string_view>;
 /// as NaN or half a surrogate pair, leaves the others readable.
 /// @returns nothing unless its quotes and brackets are those of one object.
 inline std::optional<json_members> split_json_object(std::string_view text) {
-  constexpr auto blanks = " \t\r";
-  const auto trimmed = [](std::string_view part) {
-    part.remove_prefix(std::min(part.find_first_not_of(blanks), part.size()));
-    return part.substr(0, part.find_last_not_of(blanks) + 1);
-  };
-  text = trimmed(text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text);
+  text = inbox::without_outer_space(text);
   if (!text.starts_with('{'))
     return std::nullopt;
   json_members members;
@@ -37,10 +34,11 @@ inline std::optional<json_members> split_json_object(std::string_view text) {
     if (depth == 1 && c == ':' && colon < start)
       colon = at;
     if (depth == 1 && (c == ',' || c == '}') && colon > start) {
-      const auto name = trimmed(text.substr(start, colon - start));
+      const auto name = inbox::without_outer_space(
+        text.substr(start, colon - start));
       if (name.size() < 2 || name.front() != '"' || name.back() != '"')
         return std::nullopt;
-      members[name.substr(1, name.size() - 2)] = trimmed(
+      members[name.substr(1, name.size() - 2)] = inbox::without_outer_space(
         text.substr(colon + 1, at - colon - 1));
       start = at + 1;
     }

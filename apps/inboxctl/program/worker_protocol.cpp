@@ -4,6 +4,7 @@
 #include <format>
 
 #include "inbox/values/detail/json_depth.hpp"
+#include "inbox/values/text/plain_text.hpp"
 #include "inbox/values/utf8.hpp"
 
 #include "json_text.hpp"
@@ -145,7 +146,9 @@ inbox::expected<worker_message> read_worker_line(std::string_view line) {
   const auto refuse = [line](std::string_view problem) {
     return std::unexpected{invalid_line(line, problem)};
   };
-  const auto object = split_json_object(line);
+  const auto object = split_json_object(inbox::without_bom(line));
+  if (!object && !inbox::check_text_line(line, 1))
+    return refuse("it is not UTF-8 text; set the program's output to UTF-8");
   if (!object)
     return refuse("it is not a JSON object; write logs to standard error");
   if (!object->contains("call") && text_member(*object, "ready") == "true")

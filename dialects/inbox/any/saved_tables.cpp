@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "inbox/values/detail/small_file.hpp"
-#include "inbox/values/detail/text_decoder.hpp"
+#include "inbox/values/text/plain_text.hpp"
 
 namespace inbox::any {
 
@@ -58,8 +58,7 @@ stored_column to_column(const json& from) {
 }
 
 expected<std::string> saved_text(const std::string& file) {
-  return inbox::detail::read_small_file(file).transform(
-    inbox::detail::decode_text);
+  return inbox::detail::read_small_file(file).and_then(to_plain_text);
 }
 
 std::string text_of(const saved_tables& what) {
@@ -84,6 +83,9 @@ expected<saved_tables> read_saved(const std::string& file) {
   if (!text && text.error().code() == errc::too_large)
     return refuse(errc::invalid_config, file + ": " + text.error().message()
                                           + "; pass a file of saved tables");
+  if (!text && text.error().code() == errc::undecodable)
+    return refuse(errc::invalid_config, file + ": " + text.error().message()
+                                          + "; save the file as UTF-8");
   if (!text || text->empty())
     return refused("are missing");
   try {

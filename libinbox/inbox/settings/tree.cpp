@@ -47,7 +47,7 @@ inbox::settings::parse_tree(std::string_view /*text*/, const std::string& file,
 #include <toml++/toml.h>
 #pragma pop_macro("NDEBUG")
 
-#include "inbox/values/detail/text_decoder.hpp"
+#include "inbox/values/text/plain_text.hpp"
 
 namespace inbox::settings {
 
@@ -181,13 +181,16 @@ private:
 
 expected<node> parse_tree(std::string_view text, const std::string& file,
                           const environment_lookup& variables) {
-  const auto decoded = detail::decode_text(text);
-  if (const auto line = find_deep_key(decoded))
+  const auto decoded = to_plain_text(text);
+  if (!decoded)
+    return std::unexpected(fault_at(
+      file, 0, decoded.error().message() + "; save the file as UTF-8"));
+  if (const auto line = find_deep_key(*decoded))
     return std::unexpected(fault_at(file, *line,
                                     "a key is nested deeper than the limit of "
                                       + std::to_string(max_key_dots)
                                       + " levels"));
-  const auto parsed = toml::parse(decoded, file);
+  const auto parsed = toml::parse(*decoded, file);
   if (!parsed) {
     const auto& error = parsed.error();
     auto why = "not readable as TOML: " + std::string{error.description()};

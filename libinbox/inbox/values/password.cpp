@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "inbox/values/detail/small_file.hpp"
-#include "inbox/values/detail/text_decoder.hpp"
+#include "inbox/values/text/plain_text.hpp"
 
 namespace inbox {
 
@@ -16,8 +16,6 @@ expected<std::string> only_line_of(std::string text) {
     return refuse(errc::invalid_config, "it is empty");
   text = text.substr(0, text.find('\n', last));
   text.erase(0, text.rfind('\n', text.find_first_not_of(blank)) + 1);
-  if (text.find('\0') != std::string::npos)
-    return refuse(errc::invalid_config, "it has a NUL byte");
   if (text.find('\n') != std::string::npos)
     return refuse(errc::invalid_config, "it has more than one line");
   return text;
@@ -29,7 +27,7 @@ expected<std::string> read_password_file(const std::string& path) {
   if (std::filesystem::is_other(path, reported_below))
     return refuse(errc::invalid_config, "it is not a regular file");
   return detail::read_small_file(path)
-    .transform(detail::decode_text)
+    .and_then(to_plain_text)
     .and_then(only_line_of);
 }
 
@@ -42,7 +40,7 @@ password_source password_from_file(std::string path) {
         return failure{errc::login_refused,
                        "cannot read the password file \"" + path
                          + "\": " + why.message()
-                         + "; name a text file that holds only the password"};
+                         + "; name a UTF-8 file that holds only the password"};
       });
   };
 }
