@@ -7,7 +7,6 @@
 #include <future>
 
 #include <httplib.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "inbox/actors/outbox.hpp"
@@ -116,24 +115,6 @@ struct locked_broker final : sink, source {
 };
 
 } // namespace
-
-CAF_TEST(a password file has one line of text) {
-  using namespace std::string_literals;
-  const secret_file file;
-  const auto read = password_from_file(file.path);
-  CAF_CHECK(mentions(refusal(read()), "No such file"));
-  CAF_REQUIRE_EQUAL(::mkfifo(file.path.c_str(), 0600), 0);
-  CAF_CHECK(mentions(refusal(read()), "not a regular file"));
-  for (const auto& bytes :
-       {"p "s, "p \n"s, " \np \r\n \n"s, "\xEF\xBB\xBFp "s}) {
-    file.write(bytes);
-    CAF_CHECK_EQUAL(unbox(read()), "p ");
-  }
-  for (const auto& bytes : {""s, "\n"s, "hunter\nhunter"s, "hunter\0"s}) {
-    file.write(bytes);
-    CAF_CHECK(!mentions(refusal(read()), "hunter"));
-  }
-}
 
 CAF_TEST(only an unbroken series of refusals counts) {
   const expected<void> refused = refuse(errc::login_refused, "");

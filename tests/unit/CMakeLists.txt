@@ -73,6 +73,7 @@ inbox_suites(unit_core
     core/values/cost_pace_test.cpp
     core/values/headers_test.cpp
     core/values/json_depth_test.cpp
+    core/values/password_test.cpp
     core/values/plain_text_test.cpp
     core/values/row_test.cpp
     core/values/time_test.cpp

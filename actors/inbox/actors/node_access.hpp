@@ -3,6 +3,8 @@
 #include <optional>
 #include <string>
 
+#include "inbox/values/password.hpp"
+
 namespace inbox {
 
 /// Files in PEM form. Who joins has to show a certificate of the authority, and
@@ -18,6 +20,7 @@ struct tls_files {
 struct node_access {
   /// Proves who may join. It does not hide what is said: for a network that is
   /// not yours, use TLS. It should be random, and 16 characters or longer.
+  /// `read_secret_file` reads it as `inboxctl` and `node_options` do.
   std::string secret{};
   /// Proves who joins, and hides what is said.
   std::optional<tls_files> tls{};

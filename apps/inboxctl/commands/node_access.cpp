@@ -2,12 +2,13 @@
 
 #include <cstdlib>
 #include <format>
-#include <fstream>
 
 #include "inbox/settings.hpp"
 
 #ifdef INBOXCTL_WITH_NODES
 #include "inbox/actors/node_port.hpp"
+#include "inbox/values/password.hpp"
+#include "inbox/values/text/plain_text.hpp"
 #include "inbox/values/text/url.hpp"
 
 #include "commands/listening.hpp"
@@ -50,35 +51,21 @@ std::optional<std::string> take_node_secret() {
 
 namespace {
 
-constexpr std::size_t max_secret_size = 4096;
-
-inbox::expected<std::string> check_secret(std::string secret,
-                                          const std::string& source) {
-  const bool is_too_long = secret.size() > max_secret_size;
-  secret.erase(secret.find_last_not_of("\r\n") + 1);
-  if (secret.empty() || is_too_long)
-    return inbox::refuse(
-      inbox::errc::invalid_setting,
-      std::format("{} must hold a secret of 1 to {} bytes; generate one with "
-                  "`openssl rand -hex 32`",
-                  source, max_secret_size));
-  return secret;
-}
-
 inbox::expected<std::string> read_secret(const node_access_options& options) {
   const auto inherited = take_node_secret();
-  if (!options.secret_file)
-    return inherited ? check_secret(*inherited, secret_variable)
-                     : std::string{};
-  const auto source = "--secret-file " + *options.secret_file;
-  std::ifstream file{*options.secret_file, std::ios::binary};
-  std::string secret(max_secret_size + 1, '\0');
-  file.read(secret.data(), static_cast<std::streamsize>(secret.size()));
-  if (!file.is_open() || file.bad())
-    return inbox::refuse(inbox::errc::invalid_setting,
-                         source + ": cannot read the file");
-  secret.resize(static_cast<std::size_t>(file.gcount()));
-  return check_secret(std::move(secret), source);
+  if (options.secret_file)
+    return inbox::read_secret_file(*options.secret_file);
+  if (!inherited)
+    return std::string{};
+  // Trimmed like a file, so that a file's contents give the same secret here.
+  const auto secret = inbox::without_outer_space(
+    inbox::without_bom(*inherited));
+  if (secret.empty())
+    return inbox::refuse(
+      inbox::errc::invalid_setting,
+      std::format("{} is empty; generate a secret with `openssl rand -hex 32`",
+                  secret_variable));
+  return std::string{secret};
 }
 
 /// The library's messages name its settings; users of inboxctl set options.

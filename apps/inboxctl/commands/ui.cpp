@@ -1,12 +1,11 @@
 #include <atomic>
 #include <iostream>
-#include <sstream>
 
 #include <CLI/CLI.hpp>
 
 #include "inbox/actors/service/signal_watch.hpp"
 #include "inbox/monitor/ui.hpp"
-#include "inbox/values/detail/small_file.hpp"
+#include "inbox/values/password.hpp"
 #include "inbox/values/text/plain_text.hpp"
 
 #include "commands/service_figures.hpp"
@@ -47,7 +46,6 @@ struct ui_options {
 };
 
 expected<std::string> check_token(const std::string& where, std::string token) {
-  token.erase(token.find_last_not_of(" \t\r\n") + 1);
   if (token.size() >= shortest_token)
     return token;
   return inbox::refuse(errc::invalid_setting,
@@ -58,23 +56,14 @@ expected<std::string> check_token(const std::string& where, std::string token) {
 
 /// Empty where none is given.
 expected<std::string> read_token(const ui_options& how) {
-  if (how.token_file) {
-    const auto bytes = inbox::detail::read_small_file(*how.token_file)
-                         .and_then(inbox::to_plain_text);
-    if (!bytes && bytes.error().code() != errc::invalid_config)
-      return inbox::refuse(errc::invalid_setting, "--token-file "
-                                                    + *how.token_file + ": "
-                                                    + bytes.error().message());
-    std::istringstream file{bytes.value_or("")};
-    std::string line;
-    if (!std::getline(file, line))
-      return inbox::refuse(
-        errc::invalid_setting,
-        "--token-file " + *how.token_file + ": the file is missing or empty");
-    return check_token("--token-file", std::move(line));
-  }
+  if (how.token_file)
+    return inbox::read_secret_file(*how.token_file)
+      .and_then([](std::string token) {
+        return check_token("--token-file", std::move(token));
+      });
   if (const auto set = inbox::process_environment("INBOXCTL_TOKEN"))
-    return check_token("INBOXCTL_TOKEN", *set);
+    return check_token("INBOXCTL_TOKEN",
+                       std::string{inbox::without_outer_space(*set)});
   return std::string{};
 }
 

@@ -16,8 +16,16 @@ namespace inbox {
 /// logged. An exception's text is not, because it may quote the secret.
 using password_source = std::function<expected<std::string>()>;
 
-/// Reads the file at every call. The password is its only line, without line
-/// breaks and a byte order mark. Spaces are part of the password.
+/// Reads a secret or a token from a file or a pipe. It is the only line of
+/// UTF-8 text that is not blank, without a byte order mark and surrounding
+/// spaces.
+/// @returns `errc::invalid_setting`. The message has the path and the cause,
+/// and
+///          nothing of the contents.
+expected<std::string> read_secret_file(const std::string& path);
+
+/// Reads a regular file at every call, as `read_secret_file` does. Spaces are
+/// part of the password, and an error is `errc::login_refused`.
 password_source password_from_file(std::string path);
 
 } // namespace inbox

@@ -209,7 +209,8 @@ class Node(unittest.TestCase):
             "status, attempts", "id = 2") == [("pending", 0)])
 
     def test_secret(self):
-        (self.project.folder / "secret").write_text("open sesame\n")
+        (self.project.folder / "secret").write_bytes(
+            b"\xef\xbb\xbfopen sesame \r\n")
         self.project.enqueue("ok")
         service, address = self.project.start_service("--secret-file", "secret")
         stranger = self.join(address, "--exec", "true",
@@ -257,10 +258,12 @@ class Node(unittest.TestCase):
 
     def test_refusals(self):
         (self.project.folder / "empty").write_text("\n")
+        (self.project.folder / "wide").write_text("sesame", encoding="utf-16")
         for line, message in [
+            ("serve q --nodes 0 --secret-file wide", "not UTF-8"),
             ("serve q --nodes 0 --exec true", "the nodes run the jobs"),
             ("serve q --nodes port", "write a port"),
-            ("serve q --nodes 0 --secret-file empty", "must hold a secret"),
+            ("serve q --nodes 0 --secret-file empty", "it is empty"),
             ("serve q --nodes 0 --secret-file none", "cannot read"),
             ("serve q --nodes 0 --tls-cert empty", "requires --tls-"),
             ("serve q --secret-file empty", "requires --nodes"),

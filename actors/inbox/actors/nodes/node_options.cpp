@@ -5,8 +5,7 @@
 #include <caf/config_option_adder.hpp>
 
 #include "inbox/actors/runtime/option_group.hpp"
-#include "inbox/values/detail/small_file.hpp"
-#include "inbox/values/utf8.hpp"
+#include "inbox/values/password.hpp"
 
 namespace inbox {
 
@@ -22,14 +21,10 @@ node_access read_access(settings::section& group) {
   std::string file;
   group.read("secret_file", file);
   if (group.has("secret_file")) {
-    const auto text = detail::read_small_file(file);
-    access.secret = text.value_or("");
-    access.secret.erase(access.secret.find_last_not_of("\r\n") + 1);
-    if (access.secret.empty())
-      group.refuse("secret_file",
-                   "secret_file \"" + to_printable(file, 200) + "\": "
-                     + (text ? "the file is empty" : text.error().message())
-                     + "; write one with `openssl rand -hex 32`");
+    if (auto secret = read_secret_file(file))
+      access.secret = std::move(*secret);
+    else
+      group.refuse("secret_file", "secret_file: " + secret.error().message());
   }
   tls_files tls;
   group.read("tls_cert", tls.certificate);

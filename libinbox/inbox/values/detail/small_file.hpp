@@ -7,7 +7,7 @@
 
 namespace inbox::detail {
 
-/// The size limit of configuration files, saved tables and token files.
+/// The size limit of configuration files, saved tables and secret files.
 inline constexpr std::size_t max_small_file_size = std::size_t{64} << 20U;
 
 /// Reads a whole file or pipe, and stops early if it has no end.

@@ -36,7 +36,7 @@ void check_names(const failure& why, const std::string& option) {
 CAF_TEST(one file configures a service and a front node) {
   const std::string secret = std::filesystem::temp_directory_path()
                              / ("inbox-secret-" + std::to_string(::getpid()));
-  std::ofstream{secret} << "sesame\r\n";
+  std::ofstream{secret} << "\ufeffsesame \r\n \r\n";
   const node_config config{
     R"(inbox {
       url = "sqlite:shop.db"
