@@ -132,8 +132,9 @@ CONFORMANCE("L-2", "no more rows of a key begin within a minute than its limit")
   std::vector<std::shared_ptr<void>> stop_timers;
   for (int i = 0; i < 2; ++i) {
     auto kept = std::make_shared<actors::key_limits>(
-      limited, limit_scope{unbox(s.make_pool().to), {"jobs"}}, nullptr, s.log(),
-      minute);
+      limited,
+      limit_scope{unbox(s.make_pool().to), how.description.name(), "jobs"},
+      nullptr, s.log(), minute);
     unbox(kept->open(timers.get()));
     stop_timers.emplace_back(nullptr, [kept](void*) { kept->stop(); });
     auto& served = s.make_service();

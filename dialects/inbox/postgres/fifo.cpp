@@ -53,19 +53,14 @@ void due_head(writer& w, const table& t, const std::vector<fragment>& what,
 /// The answer is kept for the claim, which travels in the same trip. The claim
 /// sees the table as it is once the lock is taken.
 ///
-/// The turn belongs to the table that the name resolves to. Release 3c8a5c5
-/// locked the name as it is spelt. A shared lock on that keeps such a process
-/// out, and not the table of the same name in another schema.
+/// The turn belongs to the table that the name resolves to.
 statement guard(const inbox::dialect& speaks, const table& t) {
   writer w{speaks};
-  w.text("SELECT set_config('inbox.guard', (pg_try_advisory_xact_lock("
+  w.text("SELECT set_config('inbox.guard', pg_try_advisory_xact_lock("
          "hashtextextended(");
   w.bind(placeholder::meaning::group).text("::text, to_regclass(");
   w.text(quoted_text(speaks.quote_table(t.name())));
-  w.text(")::oid::bigint)) AND pg_try_advisory_xact_lock_shared("
-         "hashtextextended(");
-  w.text(quoted_text(t.name().qualified() + ":"));
-  return w.text(" || $1::text, 0)))::text, true)").finish();
+  return w.text(")::oid::bigint))::text, true)").finish();
 }
 
 } // namespace inbox::postgres

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "inbox/admin/admin.hpp"
-#include "inbox/decisions/key_limit.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
@@ -291,38 +290,6 @@ CONFORMANCE("O-4", "tenants do not wait for each other's FIFO turn") {
   const claimant first{a, a.bare({}, true)};
   CAF_CHECK_EQUAL(first.claim(), 1U);
   CAF_CHECK_EQUAL((claimant{b, b.bare({}, true)}.claim()), 1U);
-}
-
-CONFORMANCE("O-5", "a FIFO turn excludes the older release") {
-  tenant s{where};
-  s.add();
-  const auto old_turn = "SELECT pg_try_advisory_xact_lock(hashtextextended('"
-                        + s.name() + ":' || 'emails'::text, 0))::integer";
-  const auto old = s.client();
-  const claimant current{s, s.qualified({}, true)};
-  old->run("BEGIN");
-  CAF_CHECK_EQUAL(old->count(old_turn), 1);
-  CAF_CHECK_EQUAL(current.claim(), 0U);
-  old->run("ROLLBACK");
-  CAF_CHECK_EQUAL(current.claim(), 1U);
-  // In the lease form the turn ends with the claim.
-  CAF_CHECK_EQUAL(old->count(old_turn), s.is_lease() ? 1 : 0);
-}
-
-CONFORMANCE("O-5", "a limit counts the jobs of the older release") {
-  tenant s{where};
-  const auto queue = s.qualified({.most_at_once = 1});
-  const auto database = unbox(s.make_pool().to);
-  const auto old = unbox(database->locks());
-  unbox(old->open());
-  const auto permit = unbox(old->lock_one(
-    permits_of(queue.description.name().qualified(), queue, at_once(1), "")));
-  s.add();
-  auto& served = s.serve(queue, ack());
-  INBOX_UNTIL(s, has_met_limit(s.figures(served)));
-  CAF_CHECK_EQUAL(s.seen.size(), 0U);
-  unbox(old->unlock(permit.value()));
-  INBOX_UNTIL(s, s.count() == 0);
 }
 
 CONFORMANCE("O-5", "a tenant's new control table takes over rows and readers") {

@@ -46,7 +46,7 @@ key_limits::key_limits(const subscription& queue, limit_scope scope,
                   minute, *queue.settings.most_a_minute)}
                                              : std::nullopt},
     permits_{std::make_shared<permits>(scope_.database, log_)},
-    rates_{scope_.database->speaks(), queue_, scope_.table_names.front()},
+    rates_{scope_.database->speaks(), queue_, scope_.lock_name},
     book_{{.most_at_once = queue.settings.most_at_once,
            .rate = per_minute_
                      ? std::optional{claims::rate_rule::in_locks(*per_minute_)}
@@ -245,16 +245,8 @@ void key_limits::take_permit(const std::string& key,
 key_limits::lock_list key_limits::take_locks(const key_limit& limit,
                                              const std::string& key,
                                              const permits::taker& take) {
-  lock_list taken;
-  for (const auto& name : scope_.table_names) {
-    const auto lock = take(permits_of(name, queue_, limit, key));
-    if (!lock) {
-      drop(taken);
-      return {};
-    }
-    taken.push_back(*lock);
-  }
-  return taken;
+  const auto lock = take(permits_of(scope_.lock_name, queue_, limit, key));
+  return lock ? lock_list{*lock} : lock_list{};
 }
 
 void key_limits::drop(const lock_list& locks) {

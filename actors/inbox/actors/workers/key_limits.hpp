@@ -73,7 +73,6 @@ private:
   void finish(std::unique_lock<std::mutex>& lock,
               std::optional<claims::refused_job> refused = {});
   void take_permit(const std::string& key, const permits::taker& take);
-  /// @returns a lock under each of the table's names, or none.
   lock_list take_locks(const key_limit& limit, const std::string& key,
                        const permits::taker& take);
   void drop(const lock_list& locks);

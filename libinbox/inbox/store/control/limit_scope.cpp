@@ -11,12 +11,8 @@ expected<limit_scope> find_limit_scope(connection& link,
   if (!found)
     return std::unexpected(found.error());
   const auto table = found->value_or(resolved_table::assumed(queue_table));
-  limit_scope scope{.database = source, .table_names = {table.lock_name}};
-  // A bare name that the search path resolved means other tables as well.
-  const bool is_ambiguous = queue_table.schema().empty()
-                            && table.lock_name != table.name.name();
-  if (queue_table.qualified() != table.lock_name && !is_ambiguous)
-    scope.table_names.push_back(queue_table.qualified());
+  limit_scope scope{
+    .database = source, .table = table.name, .lock_name = table.lock_name};
   if (!queue_table.schema().empty())
     if (auto by_schema = source->connecting_to(queue_table.schema()))
       scope.database = std::move(by_schema);

@@ -1,18 +1,16 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "inbox/statements/driver.hpp"
 
 namespace inbox {
 
-/// Where the permits of a queue's limits are locked, and under which names.
+/// Where the permits of a queue's limits are locked, and under which name.
 struct limit_scope {
   shared_database database;
-  /// A job needs a permit under each name. The first is the resolved table's.
-  /// The second, if any, is the spelling by which release 3c8a5c5 locks.
-  std::vector<std::string> table_names;
+  table_name table;      ///< the queue's, with its schema
+  std::string lock_name; ///< what the names of locks and rates call it
 };
 
 /// Resolves a queue's table on `link`, a connection of `source`.
