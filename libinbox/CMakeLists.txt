@@ -257,6 +257,7 @@ inbox_library(core
     inbox/store/schema/index_builder.cpp
     inbox/store/schema/index_step_run.cpp
     inbox/store/schema/migrations.cpp
+    inbox/store/schema/needed_tables.cpp
     inbox/store/schema/privileges.cpp
     inbox/store/schema/used_features.cpp
     inbox/store/schema/workflow_tables.cpp

@@ -77,38 +77,35 @@ control_reader::read_tables(connection& on, instant now, bool is_located) {
   stored_rows all;
   for (const auto& [key, refused] : refusals_)
     all.emplace(key, std::unexpected(refused.why));
-  for (const auto& scope : scopes_)
-    for (const auto& table : scope.tables()) {
-      const auto key = table.steering_lookup();
-      if (all.contains(key))
-        continue;
-      const auto& rows = all.emplace(key, table.read(on)).first->second;
-      if (rows)
-        continue;
-      // A table that was found just now is not missing: its columns are wrong.
-      const auto code = rows.error().code();
-      if (code == errc::statement || (code == errc::schema && is_located))
-        refusals_.emplace(
-          key, refusal{.why = rows.error(), .retry_at = now + after_refusal});
-      else if (code == errc::schema)
-        expiry_ = now;
-    }
+  for (const auto& scope : scopes_) {
+    const auto table = scope.home();
+    const auto key = table.steering_lookup();
+    if (!scope.has_home() || all.contains(key))
+      continue;
+    const auto& rows = all.emplace(key, table.read(on)).first->second;
+    if (rows)
+      continue;
+    // A table that was found just now is not missing: its columns are wrong.
+    const auto code = rows.error().code();
+    if (code == errc::statement || (code == errc::schema && is_located))
+      refusals_.emplace(
+        key, refusal{.why = rows.error(), .retry_at = now + after_refusal});
+    else if (code == errc::schema)
+      expiry_ = now;
+  }
   return all;
 }
 
 control_reader::result
 control_reader::result_for(const control_scope& scope,
                            const stored_rows& all) const {
-  lines own;
-  std::size_t index = 0;
-  for (const auto& table : scope.tables()) {
-    const auto key = table.steering_lookup();
-    const auto& rows = all.at(key);
-    if (!rows)
-      return {.rows = rows, .is_refused = refusals_.contains(key)};
-    std::ranges::move(scope.select(*rows, index++), std::back_inserter(own));
-  }
-  return {.rows = std::move(own), .blind_spot = scope.blind_spot()};
+  if (!scope.has_home())
+    return {.rows = lines{}, .blind_spot = scope.blind_spot()};
+  const auto key = scope.home().steering_lookup();
+  const auto& rows = all.at(key);
+  if (!rows)
+    return {.rows = rows, .is_refused = refusals_.contains(key)};
+  return {.rows = scope.select(*rows)};
 }
 
 } // namespace inbox

@@ -36,23 +36,19 @@ expected<bool> resume(connection& on, const dialect& speaks,
   auto scope = control_scope::find(on, speaks, queue.description.name());
   if (!scope)
     return std::unexpected(scope.error());
-  const auto before = scope->read(on);
-  if (!before)
-    return std::unexpected(before.error());
-  // A pause in another schema's table may hold other queues too. Removing a
-  // copy leaves those paused; a role that cannot make one removes the original.
-  if (paused_since(*before, queue))
-    if (auto own = scope->create_home(on);
-        !own && own.error().code() != errc::statement)
-      return std::unexpected(own.error());
-  return scope->remove(
-    on, {std::string{pauses}, control_table::name_of(queue), {}});
+  return scope->check_pauses_converted(on).and_then([&] {
+    return scope->remove(
+      on, {std::string{pauses}, control_table::name_of(queue), {}});
+  });
 }
 
 expected<std::optional<std::string>>
 paused_since(connection& on, const dialect& speaks, const subscription& queue) {
   return control_scope::find(on, speaks, queue.description.name())
-    .and_then([&](const control_scope& scope) { return scope.read(on); })
+    .and_then([&](const control_scope& scope) {
+      return scope.check_pauses_converted(on).and_then(
+        [&] { return scope.read(on); });
+    })
     .transform([&](const std::vector<control_line>& lines) {
       return paused_since(lines, queue);
     });

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "inbox/store/control/control_rows.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/values/short_id.hpp"
 
@@ -9,9 +10,9 @@ namespace inbox {
 
 namespace {
 
-constexpr const char* slot_kind = "schedule";
-constexpr const char* mark_kind = "schedule_mark";
-constexpr const char* cursor_kind = "schedule_cursor";
+using control_rows::cursor_kind;
+using control_rows::mark_kind;
+using control_rows::slot_kind;
 
 std::optional<std::string> stored_value(const control_scope::lines& rows,
                                         std::string_view kind,
@@ -34,16 +35,16 @@ std::string cursor_value(time_point slot, const std::string& expression) {
   return to_rfc3339(slot) + " " + expression;
 }
 
-std::string shortened(std::string_view text) {
-  return short_id(value_view::text(text));
-}
-
 } // namespace
 
 expected<std::optional<slot_line::last>> slot_line::read(connection& on) const {
   const auto scope = control_scope::find(on, sql_, queue_.description.name());
-  if (!scope || scope->tables().empty())
-    return scope.transform([](const auto&) { return std::optional<last>{}; });
+  if (!scope)
+    return std::unexpected(scope.error());
+  if (auto converted = scope->check_schedule_converted(on, name_); !converted)
+    return std::unexpected(converted.error());
+  if (!scope->has_home())
+    return std::nullopt;
   return read_in(on, *scope, time_point{}).transform([](last found) {
     return found.slot == time_point{} ? std::nullopt
                                       : std::optional{std::move(found)};
@@ -54,35 +55,29 @@ expected<std::optional<slot_line::last>> slot_line::read(connection& on) const {
 expected<slot_line::last> slot_line::read_in(connection& on,
                                              const control_scope& scope,
                                              time_point now) const {
-  last found{.slot = now, .cursor_name = cursor_name(scope)};
-  for (const auto& table : scope.tables()) {
-    const auto rows = table.read(on);
-    if (!rows)
-      return std::unexpected(rows.error());
-    const auto text = stored_value(*rows, slot_kind, name_);
-    const auto slot = text ? stored_time(*text) : now;
-    if (!slot)
-      return std::unexpected(slot.error());
-    const shared_row row{table, *slot, text.value_or(""),
-                         stored_value(*rows, mark_kind, name_)};
-    if (found.shared.empty()) {
-      found.shared.push_back(row);
-      if (auto read = read_cursor(*rows, found); !read)
-        return std::unexpected(read.error());
-    } else if (text) {
-      if (found.shared.front().text.empty())
-        found.slot = row.slot;
-      else if (row.is_foreign())
-        found.slot = std::max(found.slot, row.slot);
-      found.shared.push_back(row);
-    }
-  }
-  return found;
+  const auto rows = scope.home().read(on);
+  if (!rows)
+    return std::unexpected(rows.error());
+  const auto text = stored_value(*rows, slot_kind, name_);
+  const auto slot = text ? stored_time(*text) : now;
+  if (!slot)
+    return std::unexpected(slot.error());
+  // Without the schema, so that a database can be restored under a new name.
+  const auto& table = scope.queue_table().name.name();
+  const bool has_groups = queue_.description.has(column_role::group);
+  last found{.slot = now,
+             .shared = {scope.home(), *slot, text.value_or(""),
+                        stored_value(*rows, mark_kind, name_)},
+             .cursor_name = control_rows::cursor_name(
+               table, has_groups ? queue_.group() : "", name_)};
+  return read_cursor(*rows, found).transform([&found] {
+    return std::move(found);
+  });
 }
 
 expected<void> slot_line::read_cursor(const control_scope::lines& rows,
                                       last& into) const {
-  const auto& shared = into.shared.front();
+  const auto& shared = into.shared;
   into.cursor = stored_value(rows, cursor_kind, into.cursor_name);
   if (into.cursor) {
     const auto& text = *into.cursor;
@@ -117,13 +112,11 @@ expected<slot_line::last> slot_line::begin(connection& on,
   auto scope = control_scope::find(on, sql_, queue_.description.name());
   if (!scope)
     return std::unexpected(scope.error());
-  if (scope->tables().empty())
-    if (auto created = scope->create_home(on); !created)
-      return std::unexpected(created.error());
+  if (auto created = scope->create_home(on); !created)
+    return std::unexpected(created.error());
   // Each round writes one row. Only a table that hides rows needs them all.
   constexpr int most_rounds = 20;
-  for (int round = 0; round < most_rounds && !scope->tables().empty();
-       ++round) {
+  for (int round = 0; round < most_rounds && scope->has_home(); ++round) {
     auto found = read_in(on, *scope, now);
     const auto is_complete = found.and_then(
       [&](const last& rows) { return complete(on, rows); });
@@ -139,15 +132,14 @@ expected<slot_line::last> slot_line::begin(connection& on,
 
 expected<bool> slot_line::complete(connection& on, const last& found) const {
   const auto again = [](bool) { return false; };
-  const auto& first = found.shared.front();
+  const auto& first = found.shared;
   const control_line shared{slot_kind, name_, to_rfc3339(found.slot)};
   if (first.text.empty())
     return first.table.add(on, shared).transform(again);
   if (first.is_foreign() && first.slot < found.slot)
     return first.table.change(on, shared, first.text).transform(again);
-  for (const auto& row : found.shared)
-    if (!row.mark)
-      return row.table.add(on, {mark_kind, name_, "-"}).transform(again);
+  if (!first.mark)
+    return first.table.add(on, {mark_kind, name_, "-"}).transform(again);
   const control_line cursor{cursor_kind, found.cursor_name,
                             cursor_value(found.slot, found.expression)};
   if (!found.cursor)
@@ -158,11 +150,12 @@ expected<bool> slot_line::complete(connection& on, const last& found) const {
 }
 
 expected<void> slot_line::start(connection& on, time_point now) const {
-  // A role that may not create the home table stays with the legacy one.
-  (void)control_scope::find(on, sql_, queue_.description.name())
-    .and_then([&](control_scope scope) {
-      return scope.legacy() ? scope.create_home(on) : expected<void>{};
-    });
+  auto converted = control_scope::find(on, sql_, queue_.description.name())
+                     .and_then([&](const control_scope& scope) {
+                       return scope.check_schedule_converted(on, name_);
+                     });
+  if (!converted)
+    return converted;
   while (true) {
     const auto found = begin(on, now);
     if (!found || found->expression == expression())
@@ -183,9 +176,8 @@ expected<void> slot_line::start(connection& on, time_point now) const {
 expected<bool> slot_line::take(connection& on, time_point slot,
                                const last& since) const {
   const auto text = to_rfc3339(slot);
-  for (const auto& row : since.shared) {
-    if (row.slot >= slot) // another queue's schedule of this name was faster
-      continue;
+  const auto& row = since.shared;
+  if (row.slot < slot) { // or another queue's schedule of this name was faster
     auto moved = row.table.change(on, {slot_kind, name_, text}, row.text);
     // MySQL does not count a row whose value stays the same.
     if (moved && *moved && row.mark != text)
@@ -193,22 +185,13 @@ expected<bool> slot_line::take(connection& on, time_point slot,
     if (!moved || !*moved)
       return moved;
   }
-  return since.shared.front().table.change(
+  return row.table.change(
     on, {cursor_kind, since.cursor_name, cursor_value(slot, expression())},
     *since.cursor);
 }
 
-/// Names the schema only in another schema's table, so that a database can be
-/// restored under a new name.
-std::string slot_line::cursor_name(const control_scope& scope) const {
-  const auto& table = scope.queue_table().name;
-  const bool has_groups = queue_.description.has(column_role::group);
-  return shortened((scope.has_home() ? table.name() : table.qualified()) + " | "
-                   + (has_groups ? queue_.group() : "") + " | " + name_);
-}
-
 std::string slot_line::expression() const {
-  return shortened(times_.normal_form());
+  return short_id(value_view::text(times_.normal_form()));
 }
 
 } // namespace inbox

@@ -37,8 +37,7 @@ public:
     std::string expression{}; ///< under which it was taken
 
     // The rows as they were read, which `take` expects to find.
-    std::vector<shared_row>
-      shared{}; ///< the cursor is in the first one's table
+    shared_row shared;
     std::string cursor_name{};
     std::optional<std::string> cursor{};
   };
@@ -76,7 +75,6 @@ private:
   std::string guess_expression(const shared_row& row) const;
   /// @returns false if it had to write, so that the rows must be read again.
   expected<bool> complete(connection& on, const last& found) const;
-  std::string cursor_name(const control_scope& scope) const;
   std::string expression() const;
 
   const dialect& sql_;

@@ -1,17 +1,22 @@
-// Control rows and locks belong to the table that a name resolves to, and stay
-// compatible with release 3c8a5c5, which the tests play by its statements.
+// Control rows and locks belong to the table that a name resolves to. Migrate
+// converts the rows that earlier releases stored in another schema.
 #define CAF_SUITE conformance_scopes
 #include "../operators.hpp"
+
+#include <format>
 
 #include <unistd.h>
 
 #include "inbox/admin/admin.hpp"
+#include "inbox/values/short_id.hpp"
 
 using namespace inbox;
 using namespace inbox::test;
 
 namespace {
 
+constexpr auto old_schedule = "INSERT INTO inbox_control VALUES ('schedule', "
+                              "'reports', '2026-01-02T06:00:00.000000Z')";
 constexpr auto old_pause = "INSERT INTO inbox_control (kind, name, value) "
                            "VALUES ('pause', 'jobs emails', 'then by bob')";
 
@@ -63,19 +68,26 @@ public:
         .ddl());
   }
 
-  /// Runs an hourly schedule once, at that time of one day.
-  void run_schedule(const std::string& time) {
+  service& make_scheduler(const std::string& time) {
     const auto now = parse_time("2026-01-02 " + time).value();
     how_served.clock = [now] { return now; };
     auto& scheduler = make_service();
     scheduler.route("emails", bare().description);
     scheduler.schedule("@hourly", {.name = "emails"}, {.name = "reports"});
+    return scheduler;
+  }
+
+  /// Runs an hourly schedule once, at that time of one day.
+  void run_schedule(const std::string& time) {
+    auto& scheduler = make_scheduler(time);
     unbox(scheduler.start());
     stop(scheduler);
   }
 
-  /// The rows of the control table that release 3c8a5c5 would read.
-  std::int64_t old_pauses() {
+  void migrate() { unbox(admin{make_pool()}.create_tables(bare())); }
+
+  /// The pauses in the control table that the search path leads to.
+  std::int64_t stored_pauses() {
     return db().count("SELECT count(*) FROM inbox_control WHERE kind = 'pause' "
                       "AND name = 'jobs emails'");
   }
@@ -145,50 +157,35 @@ private:
   std::string user_;
 };
 
-/// A tenant whose search path leads to a shared control table. That table holds
-/// a pause, and neither the worker nor the operator owns it.
+enum class path_order : std::uint8_t { own_first, shared_first };
+constexpr std::array path_orders{path_order::own_first,
+                                 path_order::shared_first};
+
+/// A tenant whose search path leads to the control table of another schema.
 struct shared_control {
-  shared_control() {
+  explicit shared_control(path_order order = path_order::own_first) {
     shared.create_control_table();
-    shared.db().run(old_pause);
+    shared.db().run("DROP TABLE jobs");
     shared.db().run("GRANT USAGE ON SCHEMA " + shared.schema() + " TO PUBLIC");
-    worker.grant("SELECT, UPDATE", shared.name("inbox_control"));
-    ada.grant("SELECT, INSERT, UPDATE, DELETE", shared.name("inbox_control"));
-    own.search(own.schema() + "," + shared.schema());
-    ada.log_in();
+    own.search(order == path_order::own_first
+                 ? own.schema() + "," + shared.schema()
+                 : shared.schema() + "," + own.schema());
   }
 
-  void add_schedule() {
-    shared.db().run("INSERT INTO inbox_control VALUES ('schedule', 'reports', "
-                    "'2026-01-02T06:00:00.000000Z')");
+  void check_asks_for_migration(const failure& why) const {
+    check_refused(why, errc::schema,
+                  {shared.schema() + ".inbox_control", "inboxctl migrate"});
   }
 
-  subscription other_queue() const {
-    return respelt(own.queue({}, "others"), "", "jobs");
-  }
-
-  bool worker_may(const std::string& privilege) {
-    return own.db().count("SELECT has_table_privilege('" + worker.name()
-                          + "', '" + own.name("inbox_control") + "', '"
-                          + privilege + "')::integer")
+  bool may(const worker_login& user, const std::string& privilege) {
+    return own.db().count(std::format(
+             "SELECT has_table_privilege('{}', '{}', '{}')::integer",
+             user.name(), own.name("inbox_control"), privilege))
            == 1;
-  }
-
-  void check_migrated() {
-    const auto rows = own.name("inbox_control");
-    CAF_CHECK_EQUAL(own.db().count("SELECT count(*) FROM " + rows
-                                   + " WHERE value IN ('then by bob (scoped)', "
-                                     "'2026-01-02T06:00:00.000000Z')"),
-                    2);
-    CAF_CHECK(worker_may("SELECT"));
-    CAF_CHECK(worker_may("UPDATE"));
-    CAF_CHECK(!worker_may("DELETE"));
   }
 
   tenant shared{cell::postgres_lease};
   tenant own{cell::postgres_lease};
-  worker_login worker{shared};
-  worker_login ada{own};
 };
 
 /// A job was postponed or passed over, or else it has run.
@@ -205,13 +202,25 @@ CONFORMANCE("O-4", "a pause holds under every spelling of the table") {
   CAF_CHECK(ada.pause(s.qualified()));
   CAF_CHECK(!ada.pause(s.bare()));
   INBOX_UNTIL(s, s.figures(served).paused == 1);
-  CAF_CHECK_EQUAL(s.old_pauses(), 1);
+  CAF_CHECK_EQUAL(s.stored_pauses(), 1);
   CAF_CHECK(ada.resume(s.bare()));
   CAF_CHECK(!ada.resume(s.qualified()));
   INBOX_UNTIL(s, s.figures(served).paused == 0);
   s.db().run(old_pause);
   CAF_CHECK(unbox(paused_since(ada.on(), ada.speaks(), s.qualified()))
             == "then by bob");
+}
+
+CAF_TEST(a pause that is stored under another spelling holds until a resume) {
+  tenant s{cell::sqlite_lease};
+  s.create_control_table();
+  s.db().run(
+    "INSERT INTO inbox_control VALUES ('pause', 'JOBS emails', 'then')");
+  s.migrate();
+  auto& served = s.serve(s.bare(), ack());
+  CAF_CHECK_EQUAL(s.figures(served).paused, 1U);
+  CAF_CHECK(operator_beside{s}.resume(s.bare()));
+  CAF_CHECK_EQUAL(s.count("inbox_control"), 0);
 }
 
 CONFORMANCE("O-4", "a pause holds one tenant of a shared search path") {
@@ -227,7 +236,7 @@ CONFORMANCE("O-4", "a pause holds one tenant of a shared search path") {
   INBOX_UNTIL(a, a.figures(of_a).paused == 1);
   CAF_CHECK_EQUAL(b.figures(b.serve(b.bare(), ack())).paused, 0U);
   CAF_CHECK(!operator_beside{b}.resume(b.bare()));
-  CAF_CHECK_EQUAL(shared.old_pauses(), 1);
+  CAF_CHECK_EQUAL(shared.stored_pauses(), 1);
   CAF_CHECK(operator_beside{shared}.resume(a.qualified()));
   INBOX_UNTIL(a, a.figures(of_a).paused == 0);
 }
@@ -237,20 +246,17 @@ CONFORMANCE("O-4", "tenants of a shared search path each get their scheduled job
   tenant a{where};
   tenant b{where};
   shared.create_control_table();
-  shared.db().run("INSERT INTO inbox_control VALUES ('schedule', 'reports', "
-                  "'2026-01-02T06:00:00.000000Z')");
-  const worker_login without_create{b};
-  shared.db().run("GRANT USAGE ON SCHEMA " + shared.schema() + " TO PUBLIC");
-  without_create.grant("ALL", shared.name("inbox_control"));
-  for (auto* each : {&a, &b})
+  shared.db().run(old_schedule);
+  for (auto* each : {&a, &b}) {
     each->search(each->schema() + "," + shared.schema());
-  without_create.log_in();
+    each->migrate();
+  }
   for (const auto* time : {"07:10", "07:20", "08:10"})
     for (auto* each : {&a, &b, &shared})
       each->run_schedule(time);
   CAF_CHECK_EQUAL(a.count(), 2);
   CAF_CHECK_EQUAL(b.count(), 2);
-  CAF_CHECK_EQUAL(shared.count(), 1); // it began after the slot of 07:00
+  CAF_CHECK_EQUAL(shared.count(), 2);
 }
 
 CONFORMANCE("O-4", "a limit counts the jobs of every spelling and of no other tenant") {
@@ -292,49 +298,6 @@ CONFORMANCE("O-4", "tenants do not wait for each other's FIFO turn") {
   CAF_CHECK_EQUAL((claimant{b, b.bare({}, true)}.claim()), 1U);
 }
 
-CONFORMANCE("O-5", "a tenant's new control table takes over rows and readers") {
-  tenant shared{where};
-  tenant s{where};
-  shared.create_control_table();
-  s.search(s.schema() + "," + shared.schema());
-  const worker_login worker{s};
-  shared.db().run("GRANT USAGE ON SCHEMA " + shared.schema() + " TO PUBLIC");
-  worker.grant("SELECT", "inbox_control");
-  s.db().run("PREPARE old_probe AS SELECT 1 FROM inbox_control WHERE kind IN "
-             "('pause', 'cancel') AND name = 'jobs others' LIMIT 1");
-  CAF_CHECK(s.db().ask("EXECUTE old_probe").empty());
-  s.db().run(old_pause);
-  const operator_beside ada{s};
-  worker.log_in();
-  auto& served = s.serve(s.bare(), ack());
-  CAF_CHECK_EQUAL(s.figures(served).paused, 1U);
-  CAF_CHECK(ada.pause(respelt(s.queue({}, "others"), "", "jobs")));
-  CAF_CHECK_EQUAL(s.db().ask("EXECUTE old_probe").size(), 1U);
-  CAF_CHECK_EQUAL(s.old_pauses(), 1);
-  CAF_CHECK(ada.resume(s.bare()));
-  INBOX_UNTIL(s, s.figures(served).paused == 0);
-  CAF_CHECK_EQUAL(shared.old_pauses(), 1); // it may hold other tenants
-  s.stop(served);
-}
-
-CONFORMANCE("O-5", "a pause reaches a control table that comes first in the path") {
-  tenant first{where};
-  tenant s{where};
-  first.create_control_table();
-  first.db().run("DROP TABLE jobs");
-  s.search(first.schema() + "," + s.schema());
-  const operator_beside ada{s};
-  auto& served = s.serve(s.bare(), ack());
-  CAF_CHECK(ada.pause(s.bare()));
-  CAF_CHECK_EQUAL(first.old_pauses(), 1);
-  INBOX_UNTIL(s, s.figures(served).paused == 1);
-  CAF_CHECK(ada.resume(s.bare()));
-  CAF_CHECK_EQUAL(first.old_pauses(), 0);
-  INBOX_UNTIL(s, s.figures(served).paused == 0);
-  s.db().run(old_pause);
-  INBOX_UNTIL(s, s.figures(served).paused == 1);
-}
-
 CONFORMANCE("O-6", "a worker that cannot read a pause says so in the log and the doctor") {
   tenant s{where};
   const operator_beside ada{s};
@@ -353,26 +316,125 @@ CONFORMANCE("O-6", "a worker that cannot read a pause says so in the log and the
   CAF_CHECK_EQUAL(complaints(), 0);
 }
 
-CAF_TEST(a new control table gets the privileges of other roles) {
-  shared_control s;
-  s.add_schedule();
-  s.own.db().run("GRANT CREATE ON SCHEMA " + s.own.schema() + " TO "
-                 + s.ada.name());
-  CAF_CHECK(operator_beside{s.own}.pause(s.other_queue()));
-  s.check_migrated();
+CAF_TEST(a pause in another schema refuses the start until it is migrated) {
+  for (const auto order : path_orders) {
+    shared_control s{order};
+    s.shared.db().run(old_pause);
+    s.own.add();
+    const auto queue = s.own.bare();
+    const operator_beside ada{s.own};
+    s.check_asks_for_migration(s.own.refusal_of(queue));
+    s.check_asks_for_migration(refusal(resume(ada.on(), ada.speaks(), queue)));
+    s.check_asks_for_migration(
+      refusal(paused_since(ada.on(), ada.speaks(), queue)));
+    s.own.migrate();
+    auto& served = s.own.serve(queue, ack());
+    CAF_CHECK_EQUAL(s.own.figures(served).paused, 1U);
+    CAF_CHECK(unbox(paused_since(ada.on(), ada.speaks(), queue))
+              == "then by bob");
+    CAF_CHECK_EQUAL(s.own.count(), 1);
+    CAF_CHECK(ada.resume(queue));
+    s.own.migrate(); // does not bring the pause back
+    CAF_CHECK(!unbox(paused_since(ada.on(), ada.speaks(), queue)));
+    INBOX_UNTIL(s.own, s.own.count() == 0);
+    CAF_CHECK_EQUAL(s.shared.stored_pauses(), 1); // it may hold other tenants
+  }
 }
 
-CAF_TEST(a refused pause prints the whole migration of the control table) {
+CAF_TEST(a cancellation in another schema is migrated) {
   shared_control s;
+  s.shared.db().run(
+    "INSERT INTO inbox_control VALUES ('cancel', 'jobs emails 7', 'then')");
+  s.check_asks_for_migration(s.own.refusal_of(s.own.bare()));
+  s.own.migrate();
+  CAF_CHECK_EQUAL(
+    s.own.db().count("SELECT count(*) FROM " + s.own.name("inbox_control")
+                     + " WHERE kind = 'cancel' AND name = 'jobs emails 7'"),
+    1);
+}
+
+CAF_TEST(unconverted rows of other queues stop no worker and are never hidden) {
+  shared_control s;
+  s.shared.db().run(old_schedule);
+  s.shared.db().run("INSERT INTO inbox_control VALUES ('pause', 'mails', 'x')");
+  s.own.add();
+  s.own.serve(s.own.bare(), ack());
+  INBOX_UNTIL(s.own, s.own.count() == 0);
   const operator_beside ada{s.own};
-  const auto refused = inbox::pause(ada.on(), ada.speaks(), s.other_queue(),
-                                    "ada@host");
-  CAF_REQUIRE(!refused);
-  const std::string message = refused.error().message();
-  const auto script = message.find("BEGIN;");
-  CAF_REQUIRE(script != std::string::npos);
-  s.add_schedule(); // the script copies the rows that exist when it runs
-  s.own.db().run(message.substr(script));
-  s.check_migrated();
-  CAF_CHECK(ada.pause(s.other_queue()));
+  s.check_asks_for_migration(
+    refusal(inbox::pause(ada.on(), ada.speaks(), s.own.bare(), "ada@host")));
+}
+
+CAF_TEST(a schedule in another schema neither skips nor repeats a slot) {
+  for (const auto order : path_orders) {
+    shared_control s{order};
+    s.shared.db().run(old_schedule);
+    s.check_asks_for_migration(refusal(s.own.make_scheduler("07:10").start()));
+    CAF_CHECK_EQUAL(s.own.count(), 0);
+    for (const auto* time : {"07:10", "07:20"}) {
+      s.own.migrate();
+      s.own.run_schedule(time);
+      CAF_CHECK_EQUAL(s.own.count(), 1);
+    }
+  }
+}
+
+CAF_TEST(a schedule keeps its own cursor when another tenant is ahead) {
+  shared_control s;
+  // The rows of a tenant that took the slot of 07:00 in the shared table.
+  s.own.create_control_table();
+  s.own.run_schedule("06:10");
+  s.own.run_schedule("07:10");
+  s.shared.db().run(std::format(
+    "INSERT INTO inbox_control SELECT kind, CASE kind WHEN 'schedule_cursor' "
+    "THEN '{}' ELSE name END, CASE kind WHEN 'schedule_cursor' THEN value ELSE "
+    "'2026-01-02T08:00:00.000000Z' END FROM {}",
+    short_id(value_view::text(s.own.schema() + ".jobs | emails | reports")),
+    s.own.name("inbox_control")));
+  s.own.db().run("DROP TABLE " + s.own.name("inbox_control"));
+  s.own.migrate();
+  CAF_CHECK_EQUAL(s.shared.count("inbox_control"), 2);
+  s.own.run_schedule("07:20");
+  CAF_CHECK_EQUAL(s.own.count(), 1);
+  s.own.run_schedule("08:10");
+  CAF_CHECK_EQUAL(s.own.count(), 2);
+}
+
+CAF_TEST(a later position in the first table of the path is migrated) {
+  shared_control s{path_order::shared_first};
+  s.own.run_schedule("04:10");
+  s.shared.db().run(old_schedule);
+  s.check_asks_for_migration(refusal(s.own.make_scheduler("06:10").start()));
+  s.own.migrate();
+  s.own.run_schedule("06:10");
+  CAF_CHECK_EQUAL(s.own.count(), 0);
+}
+
+CAF_TEST(a conversion that fails halfway changes nothing and can be repeated) {
+  shared_control s{path_order::shared_first};
+  s.shared.db().run(old_pause);
+  s.shared.db().run(old_schedule);
+  s.own.create_control_table();
+  const auto alter = "ALTER TABLE " + s.own.name("inbox_control");
+  s.own.db().run(alter + " ADD CONSTRAINT no_end CHECK (kind <> 'converted')");
+  s.own.migrate();
+  CAF_CHECK_EQUAL(s.own.count("inbox_control"), 0);
+  s.check_asks_for_migration(s.own.refusal_of(s.own.bare()));
+  s.own.db().run(alter + " DROP CONSTRAINT no_end");
+  s.own.migrate();
+  CAF_CHECK_EQUAL(s.own.figures(s.own.serve(s.own.bare(), ack())).paused, 1U);
+}
+
+CAF_TEST(a new control table gets the privileges of the shared one) {
+  for (const bool has_old_rows : {false, true}) {
+    shared_control s;
+    const worker_login worker{s.own};
+    worker.grant("SELECT, UPDATE", s.shared.name("inbox_control"));
+    if (has_old_rows)
+      s.shared.db().run(old_pause);
+    s.own.migrate();
+    CAF_CHECK(s.may(worker, "SELECT"));
+    CAF_CHECK(s.may(worker, "UPDATE"));
+    CAF_CHECK(!s.may(worker, "DELETE"));
+  }
 }

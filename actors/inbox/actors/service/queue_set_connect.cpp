@@ -5,6 +5,7 @@
 #include "inbox/actors/workflow/workflow_calls.hpp"
 #include "inbox/store/control/limit_scope.hpp"
 #include "inbox/store/schema/migrations.hpp"
+#include "inbox/store/schema/needed_tables.hpp"
 
 namespace inbox::actors {
 
@@ -67,6 +68,13 @@ expected<void> queue_set::examine(connection& database, const dialect& assumed,
                                               declared.queue.description);
         !current)
       return current;
+  for (const auto& declared : declared_.all())
+    if (was_reachable(declared.queue))
+      if (auto found = store::check_needed_tables(
+            {database, actual, declared.queue});
+          !found)
+        return std::unexpected(
+          std::move(found).error().in_subscription(declared.queue.name));
   for (const auto& declared : declared_.all())
     if (was_reachable(declared.queue))
       if (auto found = declared.queue.runs_workflows

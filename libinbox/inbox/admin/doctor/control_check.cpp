@@ -14,6 +14,11 @@ std::optional<finding> check_control_table(connection& database,
                                          queue.description.name());
   if (!scope)
     return std::nullopt;
+  if (const auto converted = scope->check_pauses_converted(database);
+      !converted && converted.error().code() == errc::schema)
+    return finding{.check = "control",
+                   .how = finding::level::fault,
+                   .text = converted.error().message()};
   const auto name = control_table_name(scope->queue_table().name);
   const auto grant = "GRANT "
                      + store::needed_on({database, sql, name},

@@ -99,7 +99,7 @@ findings detail::check_schedule_needs(connection& link, const dialect& sql,
   findings all;
   check_task({link, sql, queue}, store::needs::producer, effect, all);
   const auto scope = control_scope::find(link, sql, queue.description.name());
-  if (!scope || (scope->legacy() && !scope->has_home()))
+  if (!scope)
     return all;
   const store::executor home{link, sql, scope->queue_table().name};
   report_privileges(store::missing_for(home, store::needs::scheduler), effect,

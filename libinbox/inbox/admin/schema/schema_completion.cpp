@@ -1,10 +1,11 @@
 #include "inbox/admin/schema/schema_completion.hpp"
 
+#include <format>
+
 #include "inbox/admin/schema/needed_indexes.hpp"
 #include "inbox/checks/examine.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/store/control/control_migration.hpp"
-#include "inbox/store/control/control_scope.hpp"
 #include "inbox/store/control/rates.hpp"
 #include "inbox/store/schema/migrations.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
@@ -48,16 +49,40 @@ expected<void> schema_completion::add_workflow_tables() const {
   return add_workflow_tables_unless({"inbox_messages", "inbox_processes"});
 }
 
-expected<void> schema_completion::add_shared_tables() const {
+expected<void>
+schema_completion::convert_old_control(const table_name& resolved) const {
   auto& link = tables_.database;
-  return control_scope::find(link, tables_.sql, queue_.description.name())
-    .and_then([&](control_scope scope) {
-      const bool is_first = scope.tables().empty();
-      return scope.create_home(link).transform([&] {
-        if (is_first)
-          share_control_table(link, tables_.sql, scope.queue_table().name);
-      });
-    })
+  const auto old = find_old_control_table(link, tables_.sql, *tables_.of.name,
+                                          resolved);
+  if (!old || !*old)
+    return old.transform([](const auto&) {});
+  if (!(*old)->is_readable)
+    waits_.log(log_level::warning,
+               std::format("this user may not read {}, so any pauses and "
+                           "schedule positions there are not converted",
+                           (*old)->name.qualified()));
+  if ((*old)->unconverted.empty())
+    return {};
+  return with_migration_lock(
+    link, schema_source::of(target_)->lock_for_changes(),
+    [&] { return convert_control_rows(link, tables_.sql, queue_, resolved); });
+}
+
+expected<void> schema_completion::add_control_table(control_scope scope) const {
+  auto& link = tables_.database;
+  const auto resolved = scope.queue_table().name;
+  const bool is_new = !scope.has_home();
+  return convert_old_control(resolved)
+    .and_then([&] { return scope.create_home(link); })
+    .transform([&] {
+      if (is_new)
+        share_control_table(link, tables_.sql, resolved);
+    });
+}
+
+expected<void> schema_completion::add_shared_tables() const {
+  return control_scope::find(tables_.database, tables_.sql, *tables_.of.name)
+    .and_then([this](const auto& scope) { return add_control_table(scope); })
     .and_then([this] {
       return add_workflow_tables_unless({"inbox_steps", "inbox_fan_outs",
                                          "inbox_children", "inbox_messages",

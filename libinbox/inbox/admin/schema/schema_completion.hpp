@@ -1,5 +1,6 @@
 #pragma once
 
+#include "inbox/store/control/control_scope.hpp"
 #include "inbox/store/executor.hpp"
 #include "inbox/store/schema/index_builder.hpp"
 
@@ -35,6 +36,8 @@ public:
   expected<bool> add_turn_index() const;
 
 private:
+  expected<void> convert_old_control(const table_name& resolved) const;
+  expected<void> add_control_table(control_scope scope) const;
   expected<void> add_rate_table() const;
   expected<void>
   add_workflow_tables_unless(std::initializer_list<const char*> present) const;

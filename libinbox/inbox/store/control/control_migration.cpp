@@ -1,6 +1,13 @@
 #include "inbox/store/control/control_migration.hpp"
 
-#include "inbox/store/executor.hpp"
+#include <algorithm>
+#include <format>
+#include <set>
+
+#include "inbox/store/control/control_rows.hpp"
+#include "inbox/store/lock_waits.hpp"
+#include "inbox/store/resolved_table.hpp"
+#include "inbox/store/schema/privileges.hpp"
 
 namespace inbox {
 
@@ -29,119 +36,159 @@ WHERE c.oid = to_regclass($1) AND pg_get_userbyid(a.grantee) <> current_user
        OR a.privilege_type IN ('INSERT', 'UPDATE', 'DELETE')
           AND has_schema_privilege(a.grantee, c.relnamespace, 'CREATE')))";
 
-/// Returns a row if the schema $1 comes before the schema $2 in the path.
-constexpr auto precedes_query = R"(
-SELECT 1 FROM CAST(current_schemas(true) AS text[]) AS path
-WHERE array_position(path, $1::text) < array_position(path, $2::text))";
+using stored_lines = std::vector<control_line>;
 
-class control_migration {
+/// The row of this kind is named after the table whose rows were copied.
+constexpr auto converted_kind = "converted";
+
+const control_line* find_control_row(const stored_lines& rows,
+                                     std::string_view kind,
+                                     std::string_view name) {
+  const auto row = std::ranges::find_if(rows, [&](const control_line& each) {
+    return each.kind == kind && each.name == name;
+  });
+  return row == rows.end() ? nullptr : &*row;
+}
+
+/// Whether the "schedule" row holds the position, instead of the cursors.
+bool overrides_cursors(const stored_lines& rows, const control_line& slot) {
+  const auto* mark = find_control_row(rows, control_rows::mark_kind, slot.name);
+  return !mark || mark->value != slot.value;
+}
+
+bool is_slot_unconverted(const control_line& slot, const stored_lines& old,
+                         const stored_lines& own) {
+  const auto* known = find_control_row(own, slot.kind, slot.name);
+  return !known
+         || (overrides_cursors(old, slot)
+             && parse_time(slot.value) > parse_time(known->value));
+}
+
+/// A pause or cancellation with the suffix belongs to the schema that stores
+/// it.
+stored_lines find_unconverted(const old_control_table& old,
+                              const stored_lines& own) {
+  constexpr auto suffix = control_rows::scoped_suffix;
+  stored_lines found;
+  if (find_control_row(own, converted_kind, old.name.schema()))
+    return found;
+  for (const auto& row : old.rows) {
+    const bool steers = row.kind == control_line::pause
+                        || row.kind == control_line::cancel;
+    if (steers && !row.value.ends_with(suffix))
+      found.emplace_back(row).value += suffix;
+    else if (row.kind == control_rows::slot_kind
+             && is_slot_unconverted(row, old.rows, own))
+      found.push_back(row);
+  }
+  return found;
+}
+
+/// Empty if the table is missing, or if the user may not read it.
+expected<stored_lines> read_if_allowed(connection& database, const dialect& sql,
+                                       const table_name& beside) {
+  if (store::can_read({database, sql, beside}, "inbox_control"))
+    return control_table{sql, beside}.read(database);
+  if (database.is_lost())
+    return refuse(errc::connection_lost,
+                  "the connection ended while inbox_control was checked");
+  return stored_lines{};
+}
+
+/// The steps of `convert_control_rows`.
+class control_conversion {
 public:
-  control_migration(connection& database, const dialect& sql, table_name from,
-                    table_name to)
-    : database_(database),
-      sql_(sql),
-      from_{std::move(from)},
-      to_{std::move(to)} {}
+  control_conversion(const store::executor& tables, const table_name& resolved,
+                     const old_control_table& old)
+    : tables_{tables}, resolved_{resolved}, old_{old} {}
 
-  using statements = std::vector<std::string>;
-
-  /// The statements that create and fill the new table.
-  expected<statements> plan() const {
-    const auto precedes = database_.execute(
-      precedes_query, std::vector<value>{to_.schema(), from_.schema()});
-    if (!precedes)
-      return std::unexpected(precedes.error());
-    return grants().transform([&](statements steps) {
-      steps.insert(steps.begin(), create_statement());
-      if (precedes->rows->size() > 0) {
-        steps.push_back(copy_statement());
-        steps.push_back(replan_statement());
-      }
-      return steps;
+  expected<void> run() {
+    auto done = create_table().and_then([this] { return find_groups(); });
+    for (const auto& row : old_.unconverted)
+      done = done.and_then([&] {
+        return row.kind == control_rows::slot_kind ? copy_schedule(row)
+                                                   : add(row);
+      });
+    return done.and_then([this] {
+      return add(
+        {.kind = converted_kind, .name = old_.name.schema(), .value = "-"});
     });
-  }
-
-  /// @param locks keeps schedules from advancing in the old table meanwhile.
-  expected<void> run(const statements& steps, bool locks) const {
-    return store::transact(database_, [&] {
-      return store::execute_all(database_,
-                                statements(locks ? 1 : 0, lock_statement()))
-        .and_then([this] {
-          return control_table{sql_, to_}.exists(database_);
-        })
-        .and_then([&](bool exists) {
-          return exists ? expected<void>{}
-                        : store::execute_all(database_, steps);
-        });
-    });
-  }
-
-  /// Adds the whole migration to an error, for an administrator to run.
-  failure with_script(const failure& why, const statements& steps) const {
-    auto text = why.message() + "; have a user who may create tables run: "
-                + "BEGIN; " + lock_statement() + "; ";
-    for (const auto& step : steps)
-      text.append(step).append("; ");
-    return failure{why.code(), text + "COMMIT;"}
-      .on_table(to_.qualified())
-      .with_native(why.native());
   }
 
 private:
-  std::string lock_statement() const {
-    return store::write(sql_, to_, "LOCK TABLE ? IN EXCLUSIVE MODE", {from_})
-      .text;
+  [[nodiscard]] control_table home() const { return {tables_.sql, resolved_}; }
+
+  expected<void> add(const control_line& row) const {
+    return home().add(tables_.database, row).transform([](bool) {});
   }
 
-  /// Fails if the table exists, because a second copy of the rows would bring
-  /// back pauses that were lifted since the first.
-  std::string create_statement() const {
-    constexpr std::string_view condition = "IF NOT EXISTS ";
-    auto text = control_table{sql_, to_}.ddl();
-    text.pop_back(); // the semicolon
-    return text.erase(text.find(condition), condition.size());
+  expected<void> create_table() const {
+    const auto exists = home().exists(tables_.database);
+    if (!exists || *exists)
+      return exists.transform([](bool) {});
+    return tables_.database.execute(home().ddl(), {}).and_then([this](auto&&) {
+      return copy_control_grants(tables_.database, tables_.sql, old_.name,
+                                 resolved_);
+    });
   }
 
-  /// Leaves out the rows that are known to belong to the old table's schema.
-  std::string copy_statement() const {
-    return store::write(sql_, to_,
-                        "INSERT INTO {inbox_control} (kind, name, value) "
-                        "SELECT kind, name, "
-                        "CASE kind WHEN 'schedule' THEN value ELSE value || ' "
-                        "(scoped)' END "
-                        "FROM ? WHERE kind = 'schedule' OR (kind IN ('pause', "
-                        "'cancel') AND "
-                        "value NOT LIKE '% (scoped)')",
-                        {from_})
-      .text;
-  }
-
-  /// This GRANT gives no new privilege. It makes the server plan prepared
-  /// statements again, which would otherwise stay on the old table.
-  std::string replan_statement() const {
-    return "GRANT SELECT ON " + sql_.quote_table(from_) + " TO CURRENT_USER";
-  }
-
-  expected<statements> grants() const {
-    return database_
-      .execute(grants_query, std::vector<value>{sql_.quote_table(from_)})
-      .transform([this](const execution& found) {
-        statements steps;
-        for (std::size_t i = 0; i < found.rows->size(); ++i)
-          steps.emplace_back("GRANT ")
-            .append(found.rows->at(i, 0).as_octets().value_or(""))
-            .append(" ON ")
-            .append(sql_.quote_table(to_))
-            .append(" TO ")
-            .append(found.rows->at(i, 1).as_octets().value_or(""));
-        return steps;
+  /// A cursor's name is a hash, so each possible group has to be tried.
+  expected<void> find_groups() {
+    const bool has_groups = tables_.of.jobs->has(column_role::group);
+    groups_ = {has_groups ? tables_.of.queue->group() : ""};
+    if (!has_groups
+        || !std::ranges::contains(old_.rows, control_rows::cursor_kind,
+                                  &control_line::kind))
+      return {};
+    return tables_.rows("SELECT DISTINCT {group} FROM {jobs}")
+      .transform([this](const std::vector<row>& found) {
+        for (const auto& one : found)
+          groups_.insert(store::text_at(one, 0));
       });
   }
 
-  connection& database_;
-  const dialect& sql_;
-  table_name from_;
-  table_name to_;
+  expected<void> copy_schedule(const control_line& slot) const {
+    const auto is_new = home().add(tables_.database, slot);
+    if (!is_new)
+      return std::unexpected(is_new.error());
+    if (!*is_new)
+      return store::executor{tables_.database, tables_.sql, resolved_}.execute(
+        "UPDATE {inbox_control} SET value = ? WHERE kind = ? AND name = ?",
+        {slot.value, slot.kind, slot.name});
+    expected<void> done;
+    for (const auto& group : groups_)
+      done = done.and_then([&] { return move_cursor(slot.name, group); });
+    return done;
+  }
+
+  /// Without its old cursor, a running process of 0.5.0 cannot take a slot in
+  /// the old table any more, and finds the new one.
+  expected<void> move_cursor(const std::string& schedule,
+                             const std::string& group) const {
+    const auto* cursor = find_control_row(
+      old_.rows, control_rows::cursor_kind,
+      control_rows::cursor_name(resolved_.qualified(), group, schedule));
+    if (!cursor)
+      return {};
+    auto moved = *cursor;
+    moved.name = control_rows::cursor_name(resolved_.name(), group, schedule);
+    const auto* mark = find_control_row(old_.rows, control_rows::mark_kind,
+                                        schedule);
+    const auto remove = [&] {
+      return control_table{tables_.sql, old_.name}
+        .remove(tables_.database, cursor->kind, cursor->name)
+        .transform([](bool) {});
+    };
+    return add(moved)
+      .and_then([&] { return mark ? add(*mark) : expected<void>{}; })
+      .and_then([&] { return store::write_optional(tables_.database, remove); })
+      .transform([](const auto&) {});
+  }
+
+  const store::executor& tables_;
+  const table_name& resolved_;
+  const old_control_table& old_;
+  std::set<std::string> groups_;
 };
 
 } // namespace
@@ -160,24 +207,72 @@ void share_control_table(connection& database, const dialect& sql,
                            {});
 }
 
-expected<void> migrate_control_table(connection& database, const dialect& sql,
-                                     const table_name& legacy,
-                                     const table_name& queue_table) {
-  const control_table home{sql, queue_table};
-  const control_migration migration{database, sql, legacy,
-                                    control_table_name(queue_table)};
-  const auto steps = migration.plan();
-  if (!steps)
-    return std::unexpected(steps.error());
-  auto done = migration.run(*steps, true);
-  // A role that may only read the old table may not lock it.
-  if (!done && done.error().code() == errc::statement)
-    done = migration.run(*steps, false);
-  if (!done && home.exists(database).value_or(false))
-    return {}; // another process was faster
-  if (!done && is_control_refusal(done.error()))
-    return std::unexpected(migration.with_script(done.error(), *steps));
-  return done;
+failure old_control_table::needs_migration() const {
+  return {errc::schema,
+          std::format("{} holds pauses, cancellations or schedule positions "
+                      "that belong beside the queue's table; run inboxctl "
+                      "migrate or admin::create_tables with this search_path",
+                      name.qualified())};
+}
+
+expected<std::optional<old_control_table>>
+find_old_control_table(connection& database, const dialect& sql,
+                       const table_name& spelt, const table_name& resolved) {
+  if (!spelt.schema().empty() || resolved.schema().empty())
+    return std::nullopt;
+  const auto found = resolve_table(database, sql, control_table_name(spelt));
+  if (!found)
+    return std::unexpected(found.error());
+  if (!*found || (*found)->name.schema() == resolved.schema())
+    return std::nullopt;
+  old_control_table old{.name = (*found)->name};
+  old.is_readable = store::can_read({database, sql, old.name}, "inbox_control");
+  return read_if_allowed(database, sql, old.name)
+    .and_then([&](stored_lines rows) {
+      old.rows = std::move(rows);
+      return read_if_allowed(database, sql, resolved);
+    })
+    .transform([&old](const stored_lines& own) {
+      old.unconverted = find_unconverted(old, own);
+      return std::optional{std::move(old)};
+    });
+}
+
+expected<void> copy_control_grants(connection& database, const dialect& sql,
+                                   const table_name& old,
+                                   const table_name& resolved) {
+  const auto grants = database.execute(
+    grants_query, std::vector<value>{sql.quote_table(old)});
+  if (!grants)
+    return std::unexpected(grants.error());
+  std::vector<std::string> statements;
+  statements.reserve(grants->rows->size());
+  for (std::size_t at = 0; at < grants->rows->size(); ++at)
+    statements.push_back(std::format(
+      "GRANT {} ON {} TO {}", grants->rows->at(at, 0).as_octets().value_or(""),
+      sql.quote_table(control_table_name(resolved)),
+      grants->rows->at(at, 1).as_octets().value_or("")));
+  return store::execute_all(database, statements);
+}
+
+expected<void> convert_control_rows(connection& database, const dialect& sql,
+                                    const subscription& queue,
+                                    const table_name& resolved) {
+  const store::executor tables{database, sql, queue};
+  // The lock keeps schedules from advancing in the old table meanwhile. A user
+  // who may only read that table may not lock it.
+  const auto lock = [&tables] {
+    return tables.execute("LOCK TABLE {inbox_control} IN EXCLUSIVE MODE");
+  };
+  return store::write_optional(database, lock)
+    .and_then([&](const auto&) {
+      return find_old_control_table(database, sql, *tables.of.name, resolved);
+    })
+    .and_then([&](const std::optional<old_control_table>& old) {
+      return old && !old->unconverted.empty()
+               ? control_conversion{tables, resolved, *old}.run()
+               : expected<void>{};
+    });
 }
 
 } // namespace inbox

@@ -4,6 +4,7 @@
 
 #include "inbox/statements/driver.hpp"
 #include "inbox/store/control/control_migration.hpp"
+#include "inbox/store/control/control_rows.hpp"
 
 namespace inbox {
 
@@ -20,43 +21,14 @@ expected<control_scope> control_scope::find(connection& database,
 }
 
 expected<void> control_scope::locate(connection& database) {
-  has_home_ = false;
-  legacy_.reset();
-  awaited_.clear();
   blind_spot_.reset();
-  const auto found = resolve_table(database, *sql_, control_table_name(spelt_));
-  if (!found)
-    return std::unexpected(found.error());
-  if (!*found) {
-    awaited_ = control_table{*sql_, spelt_}.lookup();
-    return table_.hides_tables ? locate_hidden(database) : expected<void>{};
-  }
-  const auto& schema = table_.name.schema();
-  if (spelt_.schema().empty() && !schema.empty()
-      && (*found)->name.schema() != schema)
-    return locate_beside(database, (*found)->name);
-  has_home_ = true;
-  return {};
-}
-
-/// The search path has led to the control table of another schema.
-expected<void> control_scope::locate_beside(connection& database,
-                                            const table_name& other) {
   const auto exists = home().exists(database);
   if (!exists)
     return std::unexpected(exists.error());
   has_home_ = *exists;
-  if (!has_home_)
-    awaited_ = home().lookup();
-  const auto rows = control_table{*sql_, other}.read(database,
-                                                     control_line::pause);
-  if (rows)
-    legacy_ = other;
-  else if (!is_control_refusal(rows.error()))
-    return std::unexpected(rows.error());
-  else if (!has_home_)
-    blind_spot_ = rows.error();
-  return {};
+  awaited_ = has_home_ ? "" : home().lookup();
+  return !has_home_ && table_.hides_tables ? locate_hidden(database)
+                                           : expected<void>{};
 }
 
 /// Only a read shows whether the table is missing or forbidden.
@@ -70,122 +42,111 @@ expected<void> control_scope::locate_hidden(connection& database) {
   return {};
 }
 
-std::optional<control_table> control_scope::legacy() const {
-  if (!legacy_)
-    return std::nullopt;
-  return control_table{*sql_, *legacy_};
+expected<void> control_scope::check_converted(
+  connection& database,
+  const std::function<bool(const lines&)>& matters) const {
+  const auto old = find_old_control_table(database, *sql_, spelt_, table_.name);
+  if (!old)
+    return std::unexpected(old.error());
+  if (*old && matters((*old)->unconverted))
+    return std::unexpected((*old)->needs_migration());
+  return {};
 }
 
-std::vector<control_table> control_scope::tables() const {
-  std::vector<control_table> all;
-  if (has_home_)
-    all.push_back(home());
-  if (legacy_)
-    all.push_back(*legacy());
-  return all;
+expected<void>
+control_scope::check_pauses_converted(connection& database) const {
+  return check_converted(
+    database, [this](const lines& rows) { return !select(rows).empty(); });
+}
+
+expected<void>
+control_scope::check_schedule_converted(connection& database,
+                                        std::string_view schedule) const {
+  return check_converted(database, [schedule](const lines& rows) {
+    return std::ranges::any_of(rows, [schedule](const control_line& row) {
+      return row.kind != control_line::pause && row.kind != control_line::cancel
+             && row.name == schedule;
+    });
+  });
 }
 
 expected<void> control_scope::create_home(connection& database) {
   if (has_home_)
     return {};
-  const auto created = legacy_ ? migrate_control_table(database, *sql_,
-                                                       *legacy_, table_.name)
-                               : home().create(database);
-  return created.and_then([&] { return locate(database); });
+  const auto old = find_old_control_table(database, *sql_, spelt_, table_.name);
+  if (!old)
+    return std::unexpected(old.error());
+  if (*old && !(*old)->unconverted.empty())
+    return std::unexpected((*old)->needs_migration());
+  return home().create(database).and_then([&] {
+    if (*old) // Errors are left to `doctor`: another process may grant the
+              // same.
+      (void)copy_control_grants(database, *sql_, (*old)->name, table_.name);
+    return locate(database);
+  });
 }
 
 expected<control_scope::lines> control_scope::read(connection& database) const {
-  lines all;
-  std::size_t index = 0;
-  for (const auto& table : tables()) {
-    const auto stored = table.read(database);
-    if (!stored)
-      return stored;
-    std::ranges::move(select(*stored, index++), std::back_inserter(all));
-  }
-  return all;
+  if (!has_home_)
+    return lines{};
+  return home().read(database).transform(
+    [this](const lines& stored) { return select(stored); });
 }
 
-control_scope::lines control_scope::select(std::span<const control_line> stored,
-                                           std::size_t index) const {
-  const bool is_home = has_home_ && index == 0;
+control_scope::lines
+control_scope::select(std::span<const control_line> stored) const {
   const auto length = table_.name.name().size();
   lines selected;
   for (const auto& line : stored) {
-    const bool is_scoped = line.value.ends_with(scoped_suffix);
+    const bool is_scoped = line.value.ends_with(control_rows::scoped_suffix);
     if ((line.kind != control_line::pause && line.kind != control_line::cancel)
-        || (is_scoped && !is_home)
         || !table_.is_called(line.name.substr(0, length))
         || (line.name.size() > length && line.name[length] != ' '))
       continue;
     auto& kept = selected.emplace_back(line);
     kept.name.replace(0, length, spelt_.name());
     if (is_scoped)
-      kept.value.resize(kept.value.size() - scoped_suffix.size());
+      kept.value.resize(kept.value.size() - control_rows::scoped_suffix.size());
   }
   return selected;
 }
 
-/// Release 3c8a5c5 finds a row only under its own spelling of the table.
-std::vector<std::pair<control_table, control_line>>
-control_scope::copies_of(const control_line& line) const {
-  auto spelt = line;
-  spelt.value += scoped_suffix;
-  auto resolved = spelt;
-  resolved.name.replace(0, spelt_.name().size(), table_.name.name());
-  std::vector<std::pair<control_table, control_line>> copies;
-  copies.emplace_back(home(), resolved);
-  if (spelt.name != resolved.name)
-    copies.emplace_back(home(), spelt);
-  if (legacy_)
-    copies.emplace_back(*legacy(), spelt);
-  return copies;
+control_line control_scope::as_stored(control_line line) const {
+  line.name.replace(0, spelt_.name().size(), table_.name.name());
+  line.value += control_rows::scoped_suffix;
+  return line;
 }
 
 expected<bool> control_scope::add(connection& database,
                                   const control_line& line) const {
-  std::optional<bool> is_new;
-  for (const auto& [table, copy] : copies_of(line)) {
-    const auto added = table.add(database, copy);
-    if (!added)
-      return added;
-    is_new = is_new.value_or(*added);
-  }
-  return *is_new;
+  return home().add(database, as_stored(line));
 }
 
 expected<bool> control_scope::change(connection& database,
                                      const control_line& line,
                                      const std::string& from) const {
-  for (const auto& [table, copy] : copies_of(line))
-    if (auto changed = table.change(database, copy,
-                                    from + std::string{scoped_suffix});
-        !changed || !*changed)
-      return changed;
-  return true;
+  return home().change(database, as_stored(line),
+                       from + std::string{control_rows::scoped_suffix});
 }
 
 expected<bool> control_scope::remove(connection& database,
                                      const control_line& line) const {
-  bool has_counted = false;
-  std::size_t index = 0;
-  for (const auto& table : tables()) {
-    const auto stored = table.read(database, line.kind);
-    if (!stored)
-      return std::unexpected(stored.error());
-    for (const auto& row : *stored) {
-      // Selecting as from the first table includes the mirrored rows.
-      const auto own = select({&row, 1}, 0);
-      if (own.empty() || own.front().name != line.name)
-        continue;
-      const auto removed = table.remove(database, row.kind, row.name);
-      if (!removed)
-        return removed;
-      has_counted |= *removed && !select({&row, 1}, index).empty();
-    }
-    ++index;
+  if (!has_home_)
+    return false;
+  const auto stored = home().read(database, line.kind);
+  if (!stored)
+    return std::unexpected(stored.error());
+  bool has_removed = false;
+  for (const auto& row : *stored) {
+    const auto own = select({&row, 1});
+    if (own.empty() || own.front().name != line.name)
+      continue;
+    const auto removed = home().remove(database, row.kind, row.name);
+    if (!removed)
+      return removed;
+    has_removed |= *removed;
   }
-  return has_counted;
+  return has_removed;
 }
 
 } // namespace inbox

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,18 +14,13 @@ namespace inbox {
 /// Finds the control rows of one queue table, however its name is spelt.
 ///
 /// They belong in the *home* table: `inbox_control` in the schema that the
-/// queue table really is in. Release 3c8a5c5 looked `inbox_control` up through
-/// the search path instead, and may have found another schema's: the *legacy*
-/// table. Rows that it wrote there still count, and new rows are mirrored there
-/// for its processes. New pauses and cancellations end in `scoped_suffix`, and
-/// count only for the tables of the schema in which they are stored.
+/// queue table really is in. For rows in another schema, see
+/// control_migration.hpp.
 ///
 /// A snapshot of the catalog. Calls that take a connection wait for it.
 class control_scope {
 public:
   using lines = std::vector<control_line>;
-
-  static constexpr std::string_view scoped_suffix = " (scoped)";
 
   /// @param sql outlives the result.
   static expected<control_scope> find(connection& database, const dialect& sql,
@@ -33,13 +29,9 @@ public:
   const resolved_table& queue_table() const noexcept { return table_; }
   control_table home() const { return {*sql_, table_.name}; }
   bool has_home() const noexcept { return has_home_; }
-  std::optional<control_table> legacy() const;
 
-  /// The control tables that exist, the home table first.
-  std::vector<control_table> tables() const;
-
-  /// A query that returns a row once this snapshot lacks a table that was
-  /// created since. Empty if the home table exists.
+  /// A query that returns a row once the home table has been created.
+  /// Empty if this snapshot has it.
   const std::string& awaited_lookup() const noexcept { return awaited_; }
 
   /// Set if a pause could be stored where this connection cannot see it.
@@ -47,13 +39,21 @@ public:
     return blind_spot_;
   }
 
-  /// Creates the home table unless it exists.
+  /// Fails if another schema's table holds an unconverted pause or
+  /// cancellation of the queue table.
+  expected<void> check_pauses_converted(connection& database) const;
+  /// Fails if another schema's table holds that schedule's position.
+  expected<void> check_schedule_converted(connection& database,
+                                          std::string_view schedule) const;
+
+  /// Creates the home table unless it exists. Fails if there are unconverted
+  /// rows, which the new table could hide.
   expected<void> create_home(connection& database);
 
   /// The pauses and cancellations of the queue table, named as it is spelt.
   expected<lines> read(connection& database) const;
-  /// Selects those from all rows of `tables()[index]`. No I/O.
-  lines select(std::span<const control_line> stored, std::size_t index) const;
+  /// Selects those from all rows of the home table. No I/O.
+  lines select(std::span<const control_line> stored) const;
 
   /// Adds a pause or a cancellation. @pre `has_home()`
   /// @returns false if the home table had it already.
@@ -61,7 +61,7 @@ public:
   /// @returns false unless the row's value was `from`.
   expected<bool> change(connection& database, const control_line& line,
                         const std::string& from) const;
-  /// Removes a row under every spelling. @returns false if none counted.
+  /// Removes a row under every spelling. @returns false if there was none.
   expected<bool> remove(connection& database, const control_line& line) const;
 
 private:
@@ -69,16 +69,17 @@ private:
     : sql_{&sql}, spelt_{std::move(spelt)}, table_{std::move(table)} {}
 
   expected<void> locate(connection& database);
-  expected<void> locate_beside(connection& database, const table_name& other);
   expected<void> locate_hidden(connection& database);
-  std::vector<std::pair<control_table, control_line>>
-  copies_of(const control_line& line) const;
+  /// @param matters judges the unconverted rows.
+  expected<void>
+  check_converted(connection& database,
+                  const std::function<bool(const lines&)>& matters) const;
+  [[nodiscard]] control_line as_stored(control_line line) const;
 
   const dialect* sql_;
   table_name spelt_;
   resolved_table table_;
   bool has_home_ = false;
-  std::optional<table_name> legacy_;
   std::string awaited_;
   std::optional<failure> blind_spot_;
 };
