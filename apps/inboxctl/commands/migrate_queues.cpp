@@ -1,7 +1,5 @@
 #include "commands/migrate_queues.hpp"
 
-#include <algorithm>
-
 #include "commands/relay_checks.hpp"
 
 namespace inboxctl {
@@ -13,11 +11,7 @@ migrate_queues(const inbox::configuration& config,
   if (config.standard) // stands for the queues that are not declared
     all.push_back({.queue = config.standard->queue});
   for (const auto& one : config.queues)
-    all.push_back(
-      {.queue = one.queue,
-       .has_ingest = std::ranges::count(config.ingests, one.queue.name,
-                                        &inbox::configured_ingest::queue)
-                     > 0});
+    all.push_back({.queue = one.queue});
   for (const auto& one : config.outboxes)
     all.push_back({.queue = with_relay_order(one, tell), .is_outbox = true});
   return inbox::detail::migrate_queues(all, database, tell.sink());

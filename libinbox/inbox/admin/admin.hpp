@@ -49,8 +49,9 @@ public:
   expected<void> connect();
 
   /// Creates the standard table, or brings it to this library's version. Also
-  /// creates a missing SQLite file. Safe to repeat, and to call from many
-  /// processes at once. Waits without a time limit, and logs what for.
+  /// creates the library's other tables, except the outbox, and a missing
+  /// SQLite file. Safe to repeat, and to call from many processes at once.
+  /// Waits without a time limit, and logs what for.
   /// @param table "name" or "schema.name".
   /// @returns `errc::schema`, and changes nothing, if a table of that name is
   ///          not a standard table or has a newer version.

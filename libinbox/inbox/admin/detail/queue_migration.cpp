@@ -27,8 +27,11 @@ public:
     const auto served = schema.check_tables();
     if (!served)
       return std::unexpected{served.error()};
-    if (auto added = add_tables(schema, one); !added)
-      return added;
+    if (!one.is_outbox)
+      if (auto added = schema.add_workflow_tables().and_then(
+            [&schema] { return schema.add_shared_tables(); });
+          !added)
+        return added;
     if (auto moved = repair_sequences(*link_, database_, one.queue, waits);
         !moved)
       return moved;
@@ -48,17 +51,6 @@ private:
     auto fresh = database_.connect();
     return fresh->open().transform(
       [&](const auto&) { link_ = std::move(fresh); });
-  }
-
-  expected<void> add_tables(const schema_completion& schema,
-                            const migrated_queue& one) {
-    if (one.is_outbox)
-      return {};
-    return schema.add_shared_tables().and_then([&] {
-      return one.has_ingest
-               ? ingested_ids{database_.speaks(), one.queue}.create(*link_)
-               : expected<void>{};
-    });
   }
 
   expected<void> add_indexes(const schema_completion& schema,

@@ -8,7 +8,6 @@ namespace inbox::detail {
 struct migrated_queue {
   subscription queue;
   bool is_outbox = false;
-  bool has_ingest = false;
 };
 
 /// An index that a migration has built.

@@ -6,11 +6,58 @@
 #include "inbox/checks/examine.hpp"
 #include "inbox/statements/key_turn.hpp"
 #include "inbox/store/control/control_migration.hpp"
+#include "inbox/store/control/ingested_ids.hpp"
 #include "inbox/store/control/rates.hpp"
 #include "inbox/store/schema/migrations.hpp"
+#include "inbox/store/schema/needs.hpp"
 #include "inbox/store/schema/workflow_tables.hpp"
 
 namespace inbox {
+
+namespace {
+
+/// Tables of the library, and the statements that create those that are
+/// missing.
+struct table_group {
+  table_name beside;
+  std::vector<store::needs::used_table> tables;
+  std::vector<std::string> ddl;
+};
+
+/// The one list of what a migration creates besides the job table and
+/// `inbox_control`. It depends on no setting, so that `inbox::migrate`, which
+/// knows none, creates all.
+std::vector<table_group> shared_tables(const dialect& sql,
+                                       const subscription& queue,
+                                       const table_name& resolved) {
+  namespace needs = store::needs;
+  const auto& jobs = queue.description.name();
+  std::vector<table_group> all;
+  if (uses_workflow_tables(queue.description))
+    all.push_back({.beside = jobs,
+                   .tables = {needs::workflow_versions, needs::steps,
+                              needs::fan_outs, needs::children, needs::messages,
+                              needs::replies, needs::processes},
+                   .ddl = workflow_ddl(sql, jobs)});
+  all.push_back({.beside = resolved,
+                 .tables = {needs::rates},
+                 .ddl = store::rates_ddl(sql, resolved)});
+  all.push_back({.beside = jobs,
+                 .tables = {needs::ingested},
+                 .ddl = {ingested_ids{sql, queue}.ddl()}});
+  return all;
+}
+
+expected<bool> has_all(connection& link, const dialect& sql,
+                       const table_group& group) {
+  const store::executor tables{link, sql, group.beside};
+  for (const auto& table : group.tables)
+    if (auto exists = tables.exists(table.name); !exists || !*exists)
+      return exists;
+  return true;
+}
+
+} // namespace
 
 /// Other faults, such as missing privileges, may not apply to a worker's user.
 expected<subscription> schema_completion::check_tables() const {
@@ -26,27 +73,22 @@ expected<subscription> schema_completion::check_tables() const {
   return seen->of;
 }
 
-/// Most calls find the tables, and need no lock for that.
-expected<void> schema_completion::add_workflow_tables_unless(
-  std::initializer_list<const char*> present) const {
-  const auto& jobs = queue_.description;
-  if (!uses_workflow_tables(jobs))
-    return {};
-  auto exist = has_workflow_tables(tables_);
-  for (const auto* name : present)
-    if (exist && *exist)
-      exist = tables_.exists(name);
-  if (!exist || *exist)
-    return exist.transform([](bool) {});
+expected<void>
+schema_completion::run_locked(std::span<const std::string> ddl) const {
   auto& link = tables_.database;
-  return with_migration_lock(
-    link, schema_source::of(target_)->lock_for_changes(), [&] {
-      return store::execute_all(link, workflow_ddl(tables_.sql, jobs.name()));
-    });
+  return with_migration_lock(link,
+                             schema_source::of(target_)->lock_for_changes(),
+                             [&] { return store::execute_all(link, ddl); });
 }
 
+/// Most calls find the tables, and need no lock for that.
 expected<void> schema_completion::add_workflow_tables() const {
-  return add_workflow_tables_unless({"inbox_messages", "inbox_processes"});
+  if (!uses_workflow_tables(queue_.description))
+    return {};
+  const auto exist = has_workflow_tables(tables_);
+  if (!exist || *exist)
+    return exist.transform([](bool) {});
+  return run_locked(workflow_ddl(tables_.sql, *tables_.of.name));
 }
 
 expected<void>
@@ -81,30 +123,18 @@ expected<void> schema_completion::add_control_table(control_scope scope) const {
 }
 
 expected<void> schema_completion::add_shared_tables() const {
-  return control_scope::find(tables_.database, tables_.sql, *tables_.of.name)
-    .and_then([this](const auto& scope) { return add_control_table(scope); })
-    .and_then([this] {
-      return add_workflow_tables_unless({"inbox_steps", "inbox_fan_outs",
-                                         "inbox_children", "inbox_messages",
-                                         "inbox_processes", "inbox_replies"});
-    })
-    .and_then([this] { return add_rate_table(); });
-}
-
-expected<void> schema_completion::add_rate_table() const {
-  if (!queue_.settings.most_a_minute)
-    return {};
-  const auto jobs = store::resolve_for_rates(tables_);
-  if (!jobs)
-    return std::unexpected(jobs.error());
   auto& link = tables_.database;
-  const store::executor home{link, tables_.sql, *jobs};
-  if (home.exists("inbox_rates").value_or(false))
-    return {};
-  return with_migration_lock(
-    link, schema_source::of(target_)->lock_for_changes(), [&] {
-      return store::execute_all(link, store::rates_ddl(home.sql, *jobs));
-    });
+  const auto scope = control_scope::find(link, tables_.sql, *tables_.of.name);
+  if (!scope)
+    return std::unexpected(scope.error());
+  auto done = add_control_table(*scope);
+  for (const auto& group :
+       shared_tables(tables_.sql, queue_, scope->queue_table().name))
+    done = done.and_then([&] { return has_all(link, tables_.sql, group); })
+             .and_then([&](bool is_whole) {
+               return is_whole ? expected<void>{} : run_locked(group.ddl);
+             });
+  return done;
 }
 
 expected<std::vector<std::string>>

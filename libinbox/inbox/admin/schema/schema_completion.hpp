@@ -25,8 +25,8 @@ public:
 
   /// Trusts the stored version for the tables that it covers.
   expected<void> add_workflow_tables() const;
-  /// Adds `inbox_control`, any workflow table that was dropped, and
-  /// `inbox_rates` for a rate limit.
+  /// Adds each table of the library that is missing, and converts the rows of
+  /// another schema's control table.
   expected<void> add_shared_tables() const;
 
   /// @returns the names of those that this call built.
@@ -38,9 +38,7 @@ public:
 private:
   expected<void> convert_old_control(const table_name& resolved) const;
   expected<void> add_control_table(control_scope scope) const;
-  expected<void> add_rate_table() const;
-  expected<void>
-  add_workflow_tables_unless(std::initializer_list<const char*> present) const;
+  expected<void> run_locked(std::span<const std::string> ddl) const;
 
   const database& target_;
   store::executor tables_;

@@ -123,6 +123,8 @@ inline constexpr std::array grants{
   grant{migrator, workflow_versions, "SELECT"},
   grant{migrator, messages, "SELECT"},
   grant{migrator, replies, "SELECT"},
+  grant{migrator, rates, "SELECT"},
+  grant{migrator, ingested, "SELECT"},
 };
 
 } // namespace inbox::store::needs
