@@ -276,7 +276,8 @@ inbox::failure explain(const inbox::failure& why,
   // What the database refuses by itself comes without a way out.
   if (inbox::is_standard_table(queue.description))
     message += standard_table_advice(why);
-  else if (why.code() == errc::schema && !why.native().empty())
+  else if (why.code() == errc::schema && !why.native().empty()
+           && !message.contains("inboxctl migrate"))
     message += std::format("; make [{}.{}] and the table agree: inboxctl ddl "
                            "prints a matching table",
                            section, queue.name);

@@ -71,6 +71,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       jobs/returning_jobs_test.cpp
       outbox/outbox_sink_test.cpp
       schema/migrations_test.cpp
+      schema/needed_tables_test.cpp
       schema/standard_table_test.cpp
       schema/status_test.cpp
     LINK inbox::stand inbox::any inbox::memory inbox::mysql MySQLConnector::MySQLConnector

@@ -4,7 +4,9 @@
 
 #include <future>
 
-#include "inbox/actors/workers/key_limits.hpp"
+#include "inbox/actors/workers/permits.hpp"
+#include "inbox/admin/admin.hpp"
+#include "inbox/decisions/key_limit.hpp"
 #include "inbox/memory/broker.hpp"
 #include "inbox/test/proxy.hpp"
 
@@ -60,7 +62,7 @@ std::optional<std::int64_t> take_permit(actors::permits& from,
 }
 
 void free_permit(actors::permits& from, std::int64_t permit) {
-  from.give_back_after(0s, permit);
+  from.give_back(permit);
   take_permit(from, {});
 }
 
@@ -122,38 +124,23 @@ CONFORMANCE("L-1", "without keys a limit is the whole queue's") {
 }
 
 CONFORMANCE("L-2", "no more rows of a key begin within a minute than its limit") {
-  constexpr duration minute = 500ms;
   stand s{where, keyed};
   add_rows_of(s, "a", 10);
-  const auto how = s.queue({.workers = 4, .poll_interval = 10ms});
-  auto limited = how;
-  limited.settings.most_a_minute = 4;
-  actors::private_system timers;
-  std::vector<std::shared_ptr<void>> stop_timers;
-  for (int i = 0; i < 2; ++i) {
-    auto kept = std::make_shared<actors::key_limits>(
-      limited,
-      limit_scope{unbox(s.make_pool().to), how.description.name(), "jobs"},
-      nullptr, s.log(), minute);
-    unbox(kept->open(timers.get()));
-    stop_timers.emplace_back(nullptr, [kept](void*) { kept->stop(); });
-    auto& served = s.make_service();
-    served.layer(
-      [kept](const delivery& d, context& about, const handler& next) {
-        return kept->pass(d, about, next);
-      });
-    served.serve(how, s.seen.answering(ack()));
-    unbox(served.start());
+  const auto how = s.queue(
+    {.workers = 4, .most_a_minute = 4, .poll_interval = 50ms});
+  unbox(admin{s.make_pool()}.create_tables(how));
+  const auto begun = host_now();
+  const std::array services{&s.serve(how, ack()), &s.serve(how, ack())};
+  INBOX_UNTIL(s, s.seen.size() >= 4);
+  // Each service finds no job that may start, twice more.
+  for (const auto* served : services) {
+    const auto before = stand::figures(*served).empty_claims;
+    INBOX_UNTIL(s, stand::figures(*served).empty_claims >= before + 2);
   }
-  INBOX_UNTIL(s, s.count() == 0);
-  std::vector<time_point> begun;
-  for (const auto& c : s.seen.all())
-    begun.push_back(c.at);
-  std::ranges::sort(begun);
-  CAF_REQUIRE_EQUAL(begun.size(), 10u);
-  // A handler may begin a little after its row has the permit.
-  for (std::size_t i = 4; i < begun.size(); ++i)
-    CAF_CHECK(begun[i] - begun[i - 4] > minute - 50ms);
+  CAF_CHECK_EQUAL(
+    std::ranges::count_if(s.seen.all(),
+                          [&](auto& job) { return job.at < begun + 1min; }),
+    4);
 }
 
 CONFORMANCE("L-3", "who ends frees what he has of a limit") {

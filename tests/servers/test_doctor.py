@@ -42,7 +42,8 @@ class Doctor(ServerTest):
         self.migrate("[queue.q]\nmost_a_minute = 60")
         worker = self.user("worker")
         self.sql(f"GRANT SELECT ON inbox_rates TO {worker}")
-        self.apply_fixes("rights", exits=1 if IS_POOLED else 0)
+        self.both_refuse("inbox_rates")
+        self.apply_fixes("rights")
         self.ctl("producer", "enqueue q --payload x --key a --count 3")
         self.ctl("worker limiter", "serve q --until-empty")
         self.assertEqual(self.jobs("status", "q"), ["done"] * 3)
@@ -110,7 +111,6 @@ class Doctor(ServerTest):
     if IS_POOLED:
         def test_a_pooler_keeps_no_locks_and_does_not_listen(self):
             for text in (STANDARD + "most_at_once = 1",
-                         STANDARD + "most_a_minute = 1",
                          "listen_notify = true\n" + STANDARD):
                 with self.subTest(text):
                     self.configure(text)

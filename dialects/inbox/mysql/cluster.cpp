@@ -12,8 +12,7 @@ struct lock_use {
   std::string alternative;
 };
 
-std::optional<lock_use> find_lock_use(const subscription& queue,
-                                      bool has_rate_table) {
+std::optional<lock_use> find_lock_use(const subscription& queue) {
   const auto& jobs = queue.description;
   if (jobs.kind() != form::lease)
     return lock_use{
@@ -31,20 +30,14 @@ std::optional<lock_use> find_lock_use(const subscription& queue,
   if (queue.settings.most_at_once)
     return lock_use{.feature = "most_at_once",
                     .alternative = "remove that limit"};
-  if (queue.settings.most_a_minute && !has_rate_table)
-    return lock_use{
-      .feature = "most_a_minute without the table inbox_rates",
-      .alternative = "run inboxctl migrate and grant access to that table"};
   return std::nullopt;
 }
 
 } // namespace
 
 std::optional<finding> check_cluster(const server& node,
-                                     const subscription& queue,
-                                     bool has_rate_table) {
-  const auto use = node.cluster.empty() ? std::nullopt
-                                        : find_lock_use(queue, has_rate_table);
+                                     const subscription& queue) {
+  const auto use = node.cluster.empty() ? std::nullopt : find_lock_use(queue);
   if (!use)
     return std::nullopt;
   return finding{

@@ -15,10 +15,7 @@ inline constexpr std::string_view group_replication
 /// Reports a queue that relies on row locks or named locks, if the server is a
 /// node of a cluster in which they are local. A lease is safe there: it is a
 /// write, and of two conflicting writes the cluster commits only one.
-/// @param has_rate_table a rate limit then counts in rows, which are writes
-/// too.
 std::optional<finding> check_cluster(const server& node,
-                                     const subscription& queue,
-                                     bool has_rate_table = false);
+                                     const subscription& queue);
 
 } // namespace inbox::mysql

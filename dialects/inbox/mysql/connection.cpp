@@ -8,7 +8,6 @@
 #include "inbox/sql/answers.hpp"
 #include "inbox/sql/fetch.hpp"
 #include "inbox/sql/writing_trip.hpp"
-#include "inbox/store/control/rates.hpp"
 #include "inbox/store/lock_waits.hpp"
 
 namespace inbox::mysql {
@@ -343,10 +342,7 @@ expected<table_facts> connection::examine(const subscription& of,
   auto facts = look_at({*this, speaks, of}, which);
   if (!facts || which != of.description.name())
     return facts;
-  const bool has_rate_table
-    = of.settings.most_a_minute
-      && store::can_count_rates({*this, speaks, of}).value_or(false);
-  if (auto unsafe = check_cluster(session_.on.peer(), of, has_rate_table))
+  if (auto unsafe = check_cluster(session_.on.peer(), of))
     facts->found.push_back(std::move(*unsafe));
   return facts;
 }

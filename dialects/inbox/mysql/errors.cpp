@@ -7,6 +7,7 @@
 #include <cppconn/exception.h>
 
 #include "inbox/mysql/tls.hpp"
+#include "inbox/store/schema/needed_tables.hpp"
 #include "inbox/values/text/numbers.hpp"
 
 namespace inbox::mysql {
@@ -140,7 +141,9 @@ int number_in(const std::exception& thrown) {
 }
 
 failure coded_failure(errc code, std::string text, int number) {
-  text += advice(number, code);
+  const auto migration = number == 1146 ? store::migration_advice(text)
+                                        : std::string_view{};
+  text += migration.empty() ? advice(number, code) : migration;
   failure f{code, std::move(text)};
   return number == 0 ? f
                      : std::move(f).with_native(std::string{prefix}

@@ -77,7 +77,7 @@ expected<void> bounded_locks::make_room() {
   }
   return refuse(errc::full,
                 "limits have used up their quarter of the server's lock table; "
-                "run inboxctl migrate so that rate limits need no locks, or "
+                "lower most_at_once, or "
                 "raise max_locks_per_transaction");
 }
 

@@ -28,10 +28,7 @@ std::string feature_of_one_node(const subscription& queue) {
     return "a FIFO group";
   if (queue.settings.ordered_by_key)
     return "ordered_by_key";
-  if (queue.settings.most_at_once)
-    return "most_at_once";
-  // It falls back on locks whenever inbox_rates cannot be used.
-  return queue.settings.most_a_minute ? "most_a_minute" : "";
+  return queue.settings.most_at_once ? "most_at_once" : "";
 }
 
 finding spread_table(const sql::check_context& context, const char* placement) {

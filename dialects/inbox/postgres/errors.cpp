@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "inbox/store/schema/needed_tables.hpp"
+
 namespace inbox::postgres {
 
 namespace {
@@ -181,8 +183,11 @@ failure failure_of(const PGresult* refused,
                       ? errc::connection_lost
                       : classify(state, message);
   const bool waited = code == errc::timed_out && waited_for_row(refused);
-  message += state == "3F000" ? missing_schema_advice
-                              : advice(waited ? errc::busy : code);
+  const auto general = state == "3F000" ? missing_schema_advice
+                                        : advice(waited ? errc::busy : code);
+  const auto migration = state == "42P01" ? store::migration_advice(message)
+                                          : std::string_view{};
+  message += migration.empty() ? general : migration;
   return failure{code, std::move(message)}.with_native(state);
 }
 

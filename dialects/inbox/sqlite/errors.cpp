@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "inbox/store/schema/needed_tables.hpp"
+
 namespace inbox::sqlite {
 
 namespace {
@@ -59,6 +61,8 @@ failure to_failure(int code, sqlite3* db) {
     code = whole;
   std::string text = sqlite3_errmsg(db);
   const auto kind = classify(code, text);
+  if (text.starts_with("no such table"))
+    text += store::migration_advice(text);
   if ((code & 0xff) == SQLITE_TOOBIG)
     text += "; a row can have "
             + std::to_string(sqlite3_limit(db, SQLITE_LIMIT_LENGTH, -1))

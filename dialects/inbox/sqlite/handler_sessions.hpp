@@ -24,6 +24,19 @@ public:
     return sqlite3_txn_state(of_.raw(), "main") != SQLITE_TXN_NONE;
   }
 
+  expected<void>
+  without_write_lock(const std::function<void()>& wait) override {
+    const auto mode = of_.last_mode();
+    of_.roll_back();
+    wait();
+    of_.start_call();
+    auto begun = of_.begin(mode);
+    if (!begun) // The first error counts. `let_go` expects a transaction.
+      (void)of_.begin(transaction_mode::deferred);
+    of_.start_handler();
+    return begun;
+  }
+
 private:
   open_file& of_;
 };

@@ -160,6 +160,7 @@ expected<write_turn> open_file::enter_queue() {
 }
 
 expected<void> open_file::begin(transaction_mode how) {
+  last_mode_ = how;
   if (how == transaction_mode::standard || how == transaction_mode::deferred)
     return run("BEGIN");
   auto turn = enter_queue();

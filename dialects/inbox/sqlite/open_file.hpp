@@ -54,6 +54,8 @@ public:
   /// Begins a transaction. One that locks the file at once waits for a turn
   /// among the writers of this process before.
   expected<void> begin(transaction_mode how = transaction_mode::immediate);
+  /// The mode of the last call of `begin`.
+  transaction_mode last_mode() const noexcept { return last_mode_; }
 
   /// A handler uses the connection now, and no time-out of ours counts.
   /// @param beside its other connection, which it may wait for in vain.
@@ -93,6 +95,7 @@ private:
   write_queue::instant busy_until_;
   const lent_client* beside_ = nullptr;
   bool would_block_itself_ = false;
+  transaction_mode last_mode_ = transaction_mode::standard;
   write_queue::instant next_look_{}; ///< when to look at the path
   std::shared_ptr<write_queue> writers_;
   write_turn turn_; ///< held from `begin` to the transaction's end

@@ -67,13 +67,11 @@ std::optional<job_permit> key_permits::start(instant now) {
   drop_older(now - permit_lifetime);
   if (rules_->has_locks() && spare_.empty())
     return std::nullopt;
-  if (rules_->rate && !rules_->counts_in_rows)
-    rate_.on_stored(rate_.propose(*rules_->rate, 1, now), now);
   if (rules_->rate && !rate_.has_start(now))
     return std::nullopt;
   job_permit permit{.taken = now};
   if (!spare_.empty()) {
-    permit = std::move(spare_.back());
+    permit = spare_.back();
     spare_.pop_back();
   }
   if (rules_->rate)
@@ -86,8 +84,7 @@ std::optional<job_permit> key_permits::start(instant now) {
 
 void key_permits::on_started(job_permit& permit, instant now) {
   const auto start = std::exchange(permit.start, {});
-  if (!start || !rules_->counts_in_rows
-      || now - permit.granted < rate_rule::start_within)
+  if (!start || now - permit.granted < rate_rule::start_within)
     return;
   rate_.give_back(*start);
   ++late_starts_;
@@ -101,14 +98,14 @@ void key_permits::on_end(std::optional<job_permit> permit, instant now) {
     rate_.give_back(*unused);
   recent_ends_ = pace(now) + 1;
   last_end_ = now;
-  const bool is_kept = rules_->most_at_once && !rules_->has_rate_locks()
+  const bool is_kept = rules_->most_at_once
                        && now - permit->taken < permit_lifetime
                        && (waiting_ > 0 || recent_ends_ > 1.5);
   if (!is_kept && rules_->most_at_once) {
     retry_at_ = {};
     backoff_ = {};
   }
-  (is_kept ? spare_ : *dropped_).push_back(std::move(*permit));
+  (is_kept ? spare_ : *dropped_).push_back(*permit);
 }
 
 key_permits::need key_permits::next_need(instant now) const {
@@ -118,7 +115,7 @@ key_permits::need key_permits::next_need(instant now) const {
     return need::nothing;
   if (rules_->has_locks() && spare_.empty() && !is_rate_outdated_)
     return need::lock;
-  return rules_->counts_in_rows && !rate_.has_start(now)
+  return rules_->rate && !rate_.has_start(now)
              && (waiting_ > 0 || is_rate_outdated_)
            ? need::count
            : need::nothing;
@@ -128,7 +125,7 @@ void key_permits::on_lock(std::optional<job_permit> permit, instant now) {
   asked_.reset();
   if (permit) {
     backoff_ = {};
-    return spare_.push_back(std::move(*permit));
+    return spare_.push_back(*permit);
   }
   backoff_ = std::clamp(2 * backoff_, first_backoff, longest_backoff);
   retry_at_ = now + backoff_;

@@ -6,8 +6,7 @@ namespace inbox::claims {
 
 /// What lets one job of a key start.
 struct job_permit {
-  std::vector<std::int64_t> while_running{}; ///< locks of `most_at_once`
-  std::vector<std::int64_t> for_a_time{};    ///< locks of `most_a_minute`
+  std::optional<std::int64_t> lock{}; ///< of `most_at_once`
   instant taken{};
   std::optional<instant> start{}; ///< of a `rate_count`, until the job starts
   instant granted{};
@@ -17,14 +16,10 @@ struct job_permit {
 struct limit_rules {
   std::optional<std::uint32_t> most_at_once{};
   std::optional<rate_rule> rate{};
-  bool counts_in_rows = false; ///< or else the rate's permits are locks
-  bool claims_ahead = true;    ///< Jobs may wait here for a running one.
+  bool claims_ahead = true; ///< Jobs may wait here for a running one.
 
-  [[nodiscard]] bool has_rate_locks() const noexcept {
-    return rate && !counts_in_rows;
-  }
   [[nodiscard]] bool has_locks() const noexcept {
-    return most_at_once || has_rate_locks();
+    return most_at_once.has_value();
   }
 };
 

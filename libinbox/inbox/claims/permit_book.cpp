@@ -27,11 +27,6 @@ key_limit tightest_limit(const limit_rules& rules) {
 permit_book::permit_book(const limit_rules& rules)
   : rules_{rules}, postponed_{tightest_limit(rules)} {}
 
-void permit_book::count_in_rows(const rate_rule& rule) noexcept {
-  rules_.rate = rule;
-  rules_.counts_in_rows = true;
-}
-
 permit_book::key_entry& permit_book::entry_of(const std::string& key) {
   if (const auto known = keys_.find(key); known != keys_.end())
     return known->second;
@@ -55,7 +50,7 @@ void permit_book::watch(const std::string& key, instant now) {
 
 void permit_book::on_waiting(const std::string& key) {
   entry_of(key).permits.on_waiting();
-  if (rules_.counts_in_rows && arrived_.size() < most_counted_keys)
+  if (rules_.rate && arrived_.size() < most_counted_keys)
     arrived_.push_back(key);
 }
 
@@ -87,7 +82,7 @@ void permit_book::on_end(const std::string& key,
   if (permit)
     postponed_.on_run(key, std::chrono::ceil<duration>(now - permit->taken));
   auto& entry = entry_of(key);
-  entry.permits.on_end(std::move(permit), now);
+  entry.permits.on_end(permit, now);
   review(key, entry, now);
 }
 
@@ -121,7 +116,7 @@ void permit_book::on_lock(const std::string& key,
   // If another process has ended, its other keys are free as well.
   if (permit && entry.permits.was_refused())
     next_probe_ = now;
-  entry.permits.on_lock(std::move(permit), now);
+  entry.permits.on_lock(permit, now);
   news_.may_start |= entry.permits.has_waiting_jobs();
   review(key, entry, now);
   probe_next(now);

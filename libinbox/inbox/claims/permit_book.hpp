@@ -40,7 +40,6 @@ public:
   permit_book& operator=(const permit_book&) = delete;
 
   [[nodiscard]] const limit_rules& rules() const noexcept { return rules_; }
-  void count_in_rows(const rate_rule& rule) noexcept;
   [[nodiscard]] bool is_empty() const noexcept { return keys_.empty(); }
 
   void on_request(const permit_request& request, instant now);

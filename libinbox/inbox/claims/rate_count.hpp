@@ -19,14 +19,10 @@ struct rate_rule {
   duration catch_up{};
 
   /// Permits are kept a little longer, which pays for both tolerances.
-  static rate_rule in_rows(const key_limit& limit) noexcept {
+  static rate_rule for_limit(const key_limit& limit) noexcept {
     return {.permits = limit.permits,
             .kept = limit.kept + (limit.kept / 120) + 1us,
             .catch_up = 250ms};
-  }
-  /// Predicts when this process's locks are free again.
-  static rate_rule in_locks(const key_limit& limit) noexcept {
-    return {.permits = limit.permits, .kept = limit.kept + 500us};
   }
 };
 

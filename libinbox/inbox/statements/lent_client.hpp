@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -33,6 +34,15 @@ public:
   /// Whether what another session writes now would wait for this transaction's
   /// end, or keep it from its commit (SQLite).
   virtual bool minds_other_writes() const noexcept { return false; }
+
+  /// Calls `wait`, which needs a write of another connection. A transaction
+  /// that has begun with the database's only write lock (SQLite) ends before,
+  /// and begins again afterwards. @pre the handler has not run.
+  /// @returns why the lock could not be taken again.
+  virtual expected<void> without_write_lock(const std::function<void()>& wait) {
+    wait();
+    return {};
+  }
 
   /// Whoever serves these rows is woken after the commit.
   void note(added_rows rows) { added_.push_back(std::move(rows)); }

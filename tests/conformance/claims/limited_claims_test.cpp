@@ -7,6 +7,9 @@
 
 #include <format>
 
+#include <SQLiteCpp/Database.h>
+#include <sqlite3.h>
+
 using namespace inbox;
 using namespace inbox::test;
 
@@ -116,6 +119,36 @@ CAF_TEST(a rate counts behind a pooler and beside a transaction) {
           adapt([](std::string_view, transaction<sqlite_db>&) {}));
   s.await_end();
   CAF_CHECK_EQUAL(s.logged("inbox_rates"), 0U);
+}
+
+CAF_TEST(a handler with the write lock shares its rate even if it fails) {
+  for (const auto where : {cell::sqlite_lease, cell::sqlite_advisory}) {
+    std::atomic<int> starts{0};
+    std::atomic<int> starts_with_lock{0};
+    stand s{where};
+    const subscription_settings settings{
+      .workers = 2, .most_a_minute = 3, .poll_interval = 50ms};
+    const auto queue = s.queue(settings);
+    unbox(admin{s.make_pool()}.create_tables(queue));
+    s.add_many(8);
+    s.opens = transaction_mode::immediate;
+    const auto locking = s.queue(settings);
+    auto& first = s.serve(
+      locking, adapt([&](std::string_view, transaction<sqlite_db>& tx) {
+        ++starts;
+        const auto state = sqlite3_txn_state(tx->getHandle(), "main");
+        starts_with_lock += state == SQLITE_TXN_WRITE ? 1 : 0;
+        return retry();
+      }));
+    INBOX_UNTIL(s, starts >= 3);
+    await_empty_claims(s, first, 2);
+    s.stop(first);
+    s.add();
+    await_empty_claims(s, s.serve(queue, ack()), 3);
+    CAF_CHECK_EQUAL(starts.load(), 3);
+    CAF_CHECK_EQUAL(starts_with_lock.load(), 3);
+    CAF_CHECK_EQUAL(s.seen.size(), 0U);
+  }
 }
 
 CAF_TEST(a job that waits for its rate does not block a schema change) {

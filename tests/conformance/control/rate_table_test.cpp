@@ -74,26 +74,20 @@ expected<std::int64_t> increment(const rate_client& client, rate_rows rows,
 
 } // namespace
 
-CAF_TEST(only a rate limit adds the table and the doctor asks for it) {
+CAF_TEST(the doctor asks for the table and the ddl of a rate limit has it) {
   for (const auto where : lease_cells) {
     standard_stand s{where};
-    rate_client client{s};
     const auto described = s.queue({.most_a_minute = 1});
-    const auto warnings = [&] {
-      return std::ranges::count(unbox(s.api.doctor(described)), "rates",
-                                &finding::check);
+    const auto errors = [&] {
+      return std::ranges::count_if(
+        unbox(s.api.doctor(described)), [](const finding& one) {
+          return one.check == "rates" && one.how == finding::level::fault;
+        });
     };
-    CAF_CHECK(!unbox(store::can_count_rates(client.tables())));
-    CAF_CHECK(!client.prune());
-    CAF_CHECK_EQUAL(warnings(), 1);
-    CAF_CHECK(unbox(s.api.ddl(described)).find("inbox_rates")
-              != std::string::npos);
-    unbox(s.api.create_tables(described));
-    CAF_CHECK(unbox(store::can_count_rates(client.tables())));
-    CAF_CHECK_EQUAL(warnings(), 0);
-    CAF_CHECK(!client.prune());
+    CAF_CHECK_EQUAL(errors(), 0);
     s.db().run("DROP TABLE inbox_rates");
-    CAF_CHECK(!client.prune());
+    CAF_CHECK_EQUAL(errors(), 1);
+    CAF_CHECK(unbox(s.api.ddl(described)).contains("inbox_rates"));
   }
 }
 
@@ -199,6 +193,7 @@ CAF_TEST(pruning goes on soon after it has waited for a lock) {
 CAF_TEST(creating tables waits for a migration of another schema) {
   for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
     standard_stand s{where};
+    s.db().run("DROP TABLE inbox_rates");
     auto rival = s.client();
     rival->run(where == cell::postgres_lease
                  ? "SELECT pg_advisory_lock(1768841848, 1)"

@@ -316,6 +316,22 @@ CONFORMANCE("O-6", "a worker that cannot read a pause says so in the log and the
   CAF_CHECK_EQUAL(complaints(), 0);
 }
 
+CAF_TEST(a rate limit does not start without its grant) {
+  for (const auto where : {cell::postgres_lease, cell::mariadb_lease}) {
+    tenant s{where};
+    s.migrate();
+    const worker_login worker{s};
+    worker.log_in();
+    const auto queue = s.queue({.most_a_minute = 60});
+    check_refused(s.refusal_of(queue), errc::schema, {"GRANT", "inbox_rates"});
+    worker.grant("SELECT, INSERT, UPDATE, DELETE", s.name("inbox_rates"));
+    s.add();
+    auto& served = s.serve(queue, ack());
+    INBOX_UNTIL(s, s.count() == 0);
+    s.stop(served);
+  }
+}
+
 CAF_TEST(a pause in another schema refuses the start until it is migrated) {
   for (const auto order : path_orders) {
     shared_control s{order};

@@ -230,14 +230,17 @@ CAF_TEST(a woken workflow waits for what the new code names) {
   });
 }
 
-CAF_TEST(mail is repaired before a migration adds the table of replies) {
+CAF_TEST(mail stays as it is until a migration adds the table of replies) {
   on_each_database([](shop& at) {
     at.db->run("DROP TABLE inbox_replies");
     const auto id = mail_word(at, "a", "key");
-    unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
-    unbox(at.operators.discard_message(at.queue, id, first_aside(at)));
+    check_has(
+      refusal(at.operators.set_aside(at.queue, id, {.number = 1})).message(),
+      "inboxctl migrate");
     check_has(doctor_on_mail(at), "inbox_replies");
     unbox(at.operators.migrate(at.table));
+    unbox(at.operators.set_aside(at.queue, id, {.number = 1}));
+    unbox(at.operators.discard_message(at.queue, id, first_aside(at)));
     CAF_CHECK_EQUAL(doctor_on_mail(at), "");
   });
 }

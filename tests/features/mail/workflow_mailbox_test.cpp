@@ -159,22 +159,13 @@ CAF_TEST(a resumed workflow goes ahead of those that have not begun) {
   });
 }
 
-CAF_TEST(workflows without a mailbox run before the table of messages exists) {
+CAF_TEST(a message asks for a migration if the table of messages is missing) {
   on_each_database([](shop& at) {
     at.db->run("DROP TABLE inbox_messages");
-    const auto id = unbox(
-      at.jobs.enqueue(at.operators, "x", {.unique_key = "k"}));
-    at.start([](text, steps& s) -> workflow<int> {
-      co_return co_await s.signal<int>("go");
-    });
-    at.await_steps(id, "go:waiting");
     const auto early = send_message(at.operators, at.jobs, by_key{"k"}, "words",
-                                    1);
+                                    1, {.start = ""});
     check_has(early ? "" : early.error().message(), "inboxctl migrate");
-    unbox(send_signal(at.operators, at.jobs, by_key{"k"}, "go", 7));
-    CAF_CHECK_EQUAL(at.await_end(id), "7");
-    CAF_CHECK_EQUAL(
-      unbox(at.operators.prune(at.queue, {.older_than = -1h})).rows, 1U);
+    CAF_CHECK_EQUAL(count_rows(at, "inbox_jobs"), 0);
     unbox(at.operators.migrate(at.table));
     CAF_CHECK(post(at, "a", {.start = ""}) == signal_result::delivered);
   });

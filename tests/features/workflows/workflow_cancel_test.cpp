@@ -258,9 +258,8 @@ CAF_TEST(a successor takes unread requests but no open ones) {
   });
 }
 
-CAF_TEST(a dropped actor counts its unread mail and needs no table of replies) {
+CAF_TEST(a dropped actor counts its unread mail) {
   on_each_database([](shop& at) {
-    at.db->run("DROP TABLE inbox_replies");
     mail_ada(at, "orders", "a", "unread");
     const auto id = mail_ada(at, "end", "throw");
     auto settings = shop::settings();

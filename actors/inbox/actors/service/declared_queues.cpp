@@ -172,7 +172,7 @@ declared_queues::connections(std::size_t pools) const {
     if (const auto& size = settings.handler_pool)
       uses.push_back({.count = *size,
                       .purpose = "for the handler_pool of \"" + name + "\""});
-    if (key_limits::are_set(settings))
+    if (settings.most_at_once)
       uses.push_back(
         {.count = 1, .purpose = "for the limits of \"" + name + "\""});
   }

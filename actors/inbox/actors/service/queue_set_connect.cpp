@@ -9,6 +9,18 @@
 
 namespace inbox::actors {
 
+namespace {
+
+expected<void> check_queue_needs(connection& database, const dialect& sql,
+                                 const subscription& queue) {
+  if (auto met = store::check_needed_tables({database, sql, queue}); !met)
+    return std::unexpected(std::move(met).error().in_subscription(queue.name));
+  return queue.runs_workflows ? expected<void>{}
+                              : check_has_no_actors(database, sql, queue);
+}
+
+} // namespace
+
 expected<void> queue_set::connect() {
   const auto& assumed = source().speaks();
   auto prepared = declared_.build().and_then([this](auto built) {
@@ -70,19 +82,8 @@ expected<void> queue_set::examine(connection& database, const dialect& assumed,
       return current;
   for (const auto& declared : declared_.all())
     if (was_reachable(declared.queue))
-      if (auto found = store::check_needed_tables(
-            {database, actual, declared.queue});
-          !found)
-        return std::unexpected(
-          std::move(found).error().in_subscription(declared.queue.name));
-  for (const auto& declared : declared_.all())
-    if (was_reachable(declared.queue))
-      if (auto found = declared.queue.runs_workflows
-                         ? check_steps_table(database, actual, declared.queue)
-                         : check_has_no_actors(database, actual,
-                                               declared.queue);
-          !found)
-        return found;
+      if (auto met = check_queue_needs(database, actual, declared.queue); !met)
+        return met;
   return check_on(database, actual, watches, statements_,
                   context_.settings.clock,
                   std::bind_front(&queue_set::was_reachable, this))
@@ -106,23 +107,15 @@ expected<void> queue_set::open_limits() {
       [&] { return pool().run(find_scope); });
     if (!scope)
       return std::unexpected(scope.error());
-    // A count in rows would wait for the write lock that its own job holds.
-    const bool holds_write_lock
-      = source().has_one_writer() && declared.queue.transactional
-        && (declared.queue.description.opens() >= transaction_mode::immediate
-            || statements_[limits_.size() - 1]->has_calls());
     const auto opened = context_.when_reachable([&] {
       limits = std::make_shared<key_limits>(
-        declared.queue, *scope,
-        holds_write_lock ? nullptr : pool_of(declared.queue),
-        context_.settings.log);
+        declared.queue, *scope, pool_of(declared.queue), context_.settings.log);
       return limits->open(context_.system, context_.on_death);
     });
     if (!opened)
       return std::unexpected(
         failure{opened.error().code(),
-                "most_at_once and most_a_minute cannot be enforced: "
-                  + opened.error().message()}
+                "most_at_once cannot be enforced: " + opened.error().message()}
           .in_subscription(declared.queue.name));
   }
   return {};

@@ -5,6 +5,7 @@
 #include "inbox/claims/job_positions.hpp"
 #include "inbox/decisions/expiry.hpp"
 #include "inbox/decisions/job_history.hpp"
+#include "inbox/statements/lent_client.hpp"
 
 namespace inbox::actors {
 
@@ -13,7 +14,6 @@ namespace {
 using std::chrono::steady_clock;
 
 constexpr duration limits_tick = 50ms;
-constexpr duration rate_table_check = 30s;
 /// A job that keeps a transaction open waits no longer for its permit. The
 /// count may be blocked by a schema change, which in turn waits for that
 /// transaction.
@@ -33,34 +33,30 @@ std::optional<std::string> limited_key_of(const delivery& job) {
   return claims::name_of_key(job.partition_key());
 }
 
+claims::limit_rules limit_rules_of(const subscription& queue) {
+  const auto to_rule = [](std::uint32_t most) {
+    return claims::rate_rule::for_limit(begun_within(1min, most));
+  };
+  return {.most_at_once = queue.settings.most_at_once,
+          .rate = queue.settings.most_a_minute.transform(to_rule),
+          .claims_ahead = !queue.keeps_session()};
+}
+
 } // namespace
 
 key_limits::key_limits(const subscription& queue, limit_scope scope,
                        std::shared_ptr<const connection_pool> pool,
-                       const log_sink& log, duration minute)
+                       const log_sink& log)
   : queue_{queue},
     scope_{std::move(scope)},
-    pool_{queue.settings.most_a_minute ? std::move(pool) : nullptr},
+    pool_{std::move(pool)},
     log_{naming_queue(log, queue.name)},
-    per_minute_{queue.settings.most_a_minute ? std::optional{begun_within(
-                  minute, *queue.settings.most_a_minute)}
-                                             : std::nullopt},
     permits_{std::make_shared<permits>(scope_.database, log_)},
-    rates_{scope_.database->speaks(), queue_, scope_.lock_name},
-    book_{{.most_at_once = queue.settings.most_at_once,
-           .rate = per_minute_
-                     ? std::optional{claims::rate_rule::in_locks(*per_minute_)}
-                     : std::nullopt,
-           .claims_ahead = !queue.keeps_session()}} {}
+    rates_{scope_.database->speaks(), queue_, scope_},
+    book_{limit_rules_of(queue)} {}
 
 expected<void> key_limits::open(caf::actor_system& system,
                                 const failure_sink& on_death) {
-  next_table_check_ = steady_clock::now() + rate_table_check;
-  if (pool_) // Without a connection, the next check finds the table.
-    (void)pool_->run([this](connection& database) {
-      look_for_rate_table(database);
-      return expected<void>{};
-    });
   const bool has_locks = book_.rules().has_locks();
   // Without a pool, the job runs in its timer.
   timer_.emplace(
@@ -70,18 +66,6 @@ expected<void> key_limits::open(caf::actor_system& system,
               .job = [this](connection*, const failure*) { return on_time(); },
               .on_death = on_death});
   return has_locks ? permits_->open(system, on_death) : expected<void>{};
-}
-
-void key_limits::look_for_rate_table(connection& database) {
-  const auto exists = rates_.open(database);
-  const std::lock_guard lock{mutex_};
-  if (exists.value_or(false))
-    book_.count_in_rows(claims::rate_rule::in_rows(*per_minute_));
-  if (!database.is_lost() && !std::exchange(is_failing_, !exists) && !exists)
-    log_({.level = log_level::warning,
-          .text = "cannot use the table inbox_rates, so the rate limit uses "
-                  "database locks",
-          .fields = {{"error", exists.error().message()}}});
 }
 
 void key_limits::stop() {
@@ -108,14 +92,32 @@ void key_limits::on_request(const claims::permit_request& request) {
 handled key_limits::pass(const delivery& d, context& about,
                          const handler& next) {
   on_arrived(d);
-  if (!await_permit(d.number())) {
+  if (auto may_start = await_permit(d.number(), about.client());
+      may_start != true) {
     on_end(d.number());
+    if (!may_start)
+      return refuse(errc::not_started, may_start.error().message());
     return put_off(d);
   }
   on_start(d.number());
   auto answer = next(d, about);
   on_end(d.number());
   return answer;
+}
+
+/// The count cannot be part of the job's transaction: a handler that fails
+/// would roll it back, and its key would exceed the rate.
+expected<bool> key_limits::await_permit(delivery_number job,
+                                        lent_client* transaction) {
+  if (!transaction || !queue_.settings.most_a_minute)
+    return await_permit(job);
+  using enum in_work::admission;
+  if (const auto admitted = admit(job);
+      admitted == granted || admitted == refused)
+    return admitted == granted;
+  bool may_start = false;
+  return transaction->without_write_lock([&] { may_start = await_permit(job); })
+    .transform([&may_start] { return may_start; });
 }
 
 bool key_limits::await_permit(delivery_number job) {
@@ -165,8 +167,6 @@ void key_limits::on_start(delivery_number job) {
     return;
   if (permit->start)
     book_.on_started(key, *permit, steady_clock::now());
-  for (const auto held : std::exchange(permit->for_a_time, {}))
-    permits_->give_back_after(per_minute_->kept, held);
   finish(lock);
 }
 
@@ -174,7 +174,7 @@ void key_limits::on_end(delivery_number job) {
   std::unique_lock lock{mutex_};
   if (auto ended = jobs_.extract(job)) {
     auto& [key, permit] = ended.mapped();
-    book_.on_end(key, std::move(permit), steady_clock::now());
+    book_.on_end(key, permit, steady_clock::now());
     finish(lock);
   }
 }
@@ -206,10 +206,9 @@ void key_limits::finish(std::unique_lock<std::mutex>& lock,
       listeners_.may_start();
   }
   // Before any other thread can ask for one of these locks.
-  for (const auto& permit : news.dropped) {
-    drop(permit.while_running);
-    drop(permit.for_a_time);
-  }
+  for (const auto& permit : news.dropped)
+    if (permit.lock)
+      drop(*permit.lock);
   lock.unlock();
   for (auto& key : news.lock_keys)
     permits_->submit(std::bind_front(&key_limits::take_permit,
@@ -222,38 +221,18 @@ void key_limits::finish(std::unique_lock<std::mutex>& lock,
 
 void key_limits::take_permit(const std::string& key,
                              const permits::taker& take) {
+  const auto limit = at_once(queue_.settings.most_at_once.value_or(1));
+  const auto taken = take(permits_of(scope_.lock_name, queue_, limit, key));
   std::unique_lock lock{mutex_};
-  const auto rules = book_.rules();
-  lock.unlock();
-  claims::job_permit permit;
-  if (rules.most_at_once)
-    permit.while_running = take_locks(at_once(*rules.most_at_once), key, take);
-  bool is_whole = !rules.most_at_once || !permit.while_running.empty();
-  if (is_whole && rules.has_rate_locks()) {
-    permit.for_a_time = take_locks(*per_minute_, key, take);
-    is_whole = !permit.for_a_time.empty();
-  }
-  if (!is_whole)
-    drop(permit.while_running);
-  lock.lock();
-  permit.taken = steady_clock::now();
-  book_.on_lock(key, is_whole ? std::optional{permit} : std::nullopt,
+  const claims::job_permit permit{.lock = taken, .taken = steady_clock::now()};
+  book_.on_lock(key, taken ? std::optional{permit} : std::nullopt,
                 permit.taken);
   finish(lock);
 }
 
-key_limits::lock_list key_limits::take_locks(const key_limit& limit,
-                                             const std::string& key,
-                                             const permits::taker& take) {
-  const auto lock = take(permits_of(scope_.lock_name, queue_, limit, key));
-  return lock ? lock_list{*lock} : lock_list{};
-}
-
-void key_limits::drop(const lock_list& locks) {
-  for (const auto lock : locks)
-    permits_->give_back_after(duration::zero(), lock);
-  if (!locks.empty())
-    permits_->submit([keep = permits_](const permits::taker&) {});
+void key_limits::drop(std::int64_t lock) {
+  permits_->give_back(lock);
+  permits_->submit([keep = permits_](const permits::taker&) {});
 }
 
 /// If its outcome is unknown, a count starts no job.
@@ -276,25 +255,11 @@ void key_limits::count_starts(connection* database, const failure* why) {
 
 duration key_limits::on_time() {
   std::unique_lock lock{mutex_};
-  const auto now = steady_clock::now();
-  book_.on_time(now);
-  const bool has_rate_locks = book_.rules().has_rate_locks();
-  const bool is_idle = book_.is_empty();
+  book_.on_time(steady_clock::now());
+  const auto rate = book_.is_empty() ? std::nullopt : book_.rules().rate;
   finish(lock);
-  if (pool_ && has_rate_locks && now >= next_table_check_.load()) {
-    next_table_check_ = instant::max();
-    pool_->submit({.job = [self = shared_from_this()](connection* database,
-                                                      const failure*) {
-      if (database)
-        self->look_for_rate_table(*database);
-      self->next_table_check_ = steady_clock::now() + rate_table_check;
-    }});
-  }
-  if (!per_minute_ || is_idle)
-    return limits_tick;
-  // Locks cannot catch up on a late tick.
-  return std::clamp<duration>(per_minute_->kept / (has_rate_locks ? 10 : 1),
-                              2ms, limits_tick);
+  return rate ? std::clamp<duration>(rate->kept, 2ms, limits_tick)
+              : limits_tick;
 }
 
 } // namespace inbox::actors

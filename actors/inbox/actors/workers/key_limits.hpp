@@ -16,11 +16,9 @@ namespace inbox::actors {
 /// carries out what a `permit_book` decides. Any thread.
 class key_limits : public std::enable_shared_from_this<key_limits> {
 public:
-  /// @param pool counts rates in rows; if it is null, they are locks.
-  /// @param minute how long one is.
+  /// @param pool counts the starts under a rate limit.
   key_limits(const subscription& queue, limit_scope scope,
-             std::shared_ptr<const connection_pool> pool, const log_sink& log,
-             duration minute = 1min);
+             std::shared_ptr<const connection_pool> pool, const log_sink& log);
 
   static bool are_set(const subscription_settings& how) noexcept {
     return how.most_at_once || how.most_a_minute;
@@ -60,8 +58,6 @@ public:
   handled put_off(const delivery& job);
 
 private:
-  using lock_list = std::vector<std::int64_t>;
-
   struct limited_job {
     std::string key;
     std::optional<claims::job_permit> permit{};
@@ -69,25 +65,22 @@ private:
 
   /// Blocks. @returns whether the job may start.
   bool await_permit(delivery_number job);
+  /// Lets the count of the job's start pass the write lock of its transaction.
+  expected<bool> await_permit(delivery_number job, lent_client* transaction);
   /// Carries out the book's news, and unlocks it.
   void finish(std::unique_lock<std::mutex>& lock,
               std::optional<claims::refused_job> refused = {});
   void take_permit(const std::string& key, const permits::taker& take);
-  lock_list take_locks(const key_limit& limit, const std::string& key,
-                       const permits::taker& take);
-  void drop(const lock_list& locks);
+  void drop(std::int64_t lock);
   void count_starts(connection* database, const failure* why);
-  void look_for_rate_table(connection& database);
   duration on_time();
 
   subscription queue_;
   limit_scope scope_;
-  std::shared_ptr<const connection_pool> pool_; ///< if rates may count in rows
+  std::shared_ptr<const connection_pool> pool_;
   log_sink log_;
-  std::optional<key_limit> per_minute_;
   std::shared_ptr<permits> permits_;
   rate_table rates_;
-  std::atomic<instant> next_table_check_{instant::max()};
   std::mutex mutex_; ///< guards the members below
   claims::permit_book book_;
   std::unordered_map<delivery_number, limited_job> jobs_; ///< that have a key

@@ -69,7 +69,7 @@ expected<void> permits::open(caf::actor_system& system,
     if (!borrowed)
       return lock_check_interval;
     run(*borrowed, [this](number_locks& locks) { check(locks); });
-    return until_next_run();
+    return is_lost_ ? lock_check_interval / 10 : lock_check_interval;
   };
   timer_.emplace(system,
                  periodic_job::settings{.name = "limit timer",
@@ -127,16 +127,16 @@ permits::lock_one(number_locks& locks, std::span<const std::int64_t> of) {
   return taken;
 }
 
-void permits::give_back_after(duration wait, std::int64_t permit) {
+void permits::give_back(std::int64_t permit) {
   const std::lock_guard lock{mutex_};
-  releases_.emplace(steady_clock::now() + wait, permit);
+  releases_.push_back(permit);
 }
 
 void permits::run(connection& borrowed, const lock_work& work) {
   const auto& own = static_cast<lock_connection&>(borrowed);
   auto& locks = own.locks();
   const bool is_new = is_lost_.exchange(false);
-  release_due(locks);
+  release(locks);
   if (is_new)
     retake(locks);
   work(locks);
@@ -147,14 +147,11 @@ void permits::run(connection& borrowed, const lock_work& work) {
   on_loss();
 }
 
-void permits::release_due(number_locks& locks) {
+void permits::release(number_locks& locks) {
   std::unique_lock lock{mutex_};
-  const auto later = releases_.upper_bound(steady_clock::now());
-  const std::vector<std::pair<instant, std::int64_t>> due(releases_.begin(),
-                                                          later);
-  releases_.erase(releases_.begin(), later);
+  const auto due = std::exchange(releases_, {});
   lock.unlock();
-  for (const auto& [when, permit] : due) {
+  for (const auto permit : due) {
     held_.erase(permit);
     if (unlocked_.erase(permit) == 0) // A lost connection holds no lock.
       (void)locks.unlock(permit);
@@ -190,17 +187,6 @@ void permits::on_loss() {
           {}});
   unlocked_ = held_;
   is_lost_ = true;
-}
-
-duration permits::until_next_run() {
-  if (is_lost_)
-    return lock_check_interval / 10;
-  const std::lock_guard lock{mutex_};
-  if (releases_.empty())
-    return lock_check_interval;
-  return std::min(lock_check_interval,
-                  std::chrono::ceil<duration>(releases_.begin()->first
-                                              - steady_clock::now()));
 }
 
 } // namespace inbox::actors

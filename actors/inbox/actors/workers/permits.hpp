@@ -1,10 +1,10 @@
 #pragma once
 
-#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
 #include <span>
+#include <vector>
 
 #include "inbox/actors/sessions/periodic_job.hpp"
 
@@ -27,14 +27,15 @@ public:
   /// Frees every permit. Call it before the actor system ends. Idempotent.
   void close();
 
-  void give_back_after(duration wait, std::int64_t permit);
+  /// The connection's next work frees it first.
+  void give_back(std::int64_t permit);
 
   /// Returns one that was free; nothing if there is none, or if the database
   /// does not respond.
   using taker
     = std::function<std::optional<std::int64_t>(std::span<const std::int64_t>)>;
-  /// Returns at once. On the connection's thread, frees the permits that are
-  /// due and calls `work`, which keeps this alive.
+  /// Returns at once. On the connection's thread, frees the permits that were
+  /// given back and calls `work`, which keeps this alive.
   void submit(std::function<void(const taker&)> work);
 
 private:
@@ -46,11 +47,10 @@ private:
   noting_failure(const expected<std::optional<std::int64_t>>& taken);
   /// @pre The caller has borrowed the pool's connection.
   void run(connection& borrowed, const lock_work& work);
-  void release_due(number_locks& locks);
+  void release(number_locks& locks);
   void retake(number_locks& locks);
   void check(number_locks& locks);
   void on_loss();
-  duration until_next_run();
 
   const shared_database database_;
   const log_sink log_;
@@ -62,7 +62,7 @@ private:
   std::atomic<bool> is_lost_{false}; ///< no new connection has been used yet
 
   std::mutex mutex_; ///< guards `releases_`
-  std::multimap<instant, std::int64_t> releases_;
+  std::vector<std::int64_t> releases_;
 
   // Used only by the borrower of the pool's single connection.
   std::set<std::int64_t> held_;

@@ -6,14 +6,6 @@
 
 namespace inbox::actors {
 
-expected<bool> rate_table::open(connection& database) {
-  auto resolved = store::resolve_for_rates({database, *sql_, *queue_});
-  if (!resolved)
-    return std::unexpected(resolved.error());
-  jobs_ = std::move(*resolved);
-  return store::can_count_rates({database, *sql_, jobs_});
-}
-
 time_point rate_table::to_stored(instant time) const {
   return time_point{std::chrono::ceil<duration>(time.time_since_epoch())
                     + offset_};

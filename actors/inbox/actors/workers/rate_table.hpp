@@ -1,6 +1,7 @@
 #pragma once
 
 #include "inbox/claims/permit_book.hpp"
+#include "inbox/store/control/limit_scope.hpp"
 #include "inbox/store/control/rates.hpp"
 
 namespace inbox::actors {
@@ -10,13 +11,12 @@ namespace inbox::actors {
 class rate_table {
 public:
   /// `sql` and `queue` outlive this.
-  /// @param lock_name as `limit_scope` names the queue's table.
   rate_table(const dialect& sql, const subscription& queue,
-             std::string lock_name)
-    : sql_{&sql}, queue_{&queue}, lock_name_{std::move(lock_name)} {}
-
-  /// @returns whether the table exists, or why it cannot be used.
-  expected<bool> open(connection& database);
+             const limit_scope& scope)
+    : sql_{&sql},
+      queue_{&queue},
+      lock_name_{scope.lock_name},
+      jobs_{scope.table} {}
 
   using key_counts = std::span<claims::permit_book::key_count>;
 
@@ -37,7 +37,7 @@ private:
   const dialect* sql_;
   const subscription* queue_;
   std::string lock_name_;
-  table_name jobs_ = queue_->description.name();
+  table_name jobs_;
   duration offset_{}; ///< of the database's clock from the steady one
   instant next_clock_check_{};
   std::map<std::string, instant> failed_at_; ///< the troubled keys

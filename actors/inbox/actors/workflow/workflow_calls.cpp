@@ -39,23 +39,6 @@ connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
   };
 }
 
-expected<void> check_steps_table(connection& database, const dialect& sql,
-                                 const subscription& queue) {
-  const auto read = store::read_steps({database, sql, queue}, "none");
-  if (read)
-    return {};
-  if (read.error().is_retryable())
-    return std::unexpected(read.error());
-  return std::unexpected(
-    failure{errc::schema,
-            "workflows need this table: " + read.error().message()
-              + "; create it with inbox::migrate, admin::create_tables or the "
-                "SQL of inboxctl ddl, and grant access to it"}
-      .in_subscription(queue.name)
-      .on_table(
-        store::own_table(queue.description.name(), "inbox_steps").qualified()));
-}
-
 expected<void> check_has_no_actors(connection& database, const dialect& sql,
                                    const subscription& queue) {
   if (!store::holds_actors({database, sql, queue}))

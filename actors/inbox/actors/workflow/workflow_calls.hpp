@@ -14,11 +14,6 @@ using connection_lender = decltype(workflow_environment::with_connection);
 connection_lender borrowing_from(std::shared_ptr<const connection_pool> pool,
                                  bool has_one_writer);
 
-/// Checks that the table of steps can be read.
-/// @returns `errc::schema` with what to do.
-expected<void> check_steps_table(connection& database, const dialect& sql,
-                                 const subscription& queue);
-
 /// For a queue whose handler is no workflow, and would finish each actor.
 /// @returns `errc::declaration` if the queue holds typed actors.
 expected<void> check_has_no_actors(connection& database, const dialect& sql,

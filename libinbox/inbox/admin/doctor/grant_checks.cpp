@@ -18,7 +18,7 @@ bool repeats_worker_grant(const needs::grant& needed) {
     });
 }
 
-/// A service can start without the table, so this is only a warning.
+/// This is only a warning, because a service can start without most tables.
 finding unseen_table(needs::used_table table, const need_effect& effect) {
   const std::string name{table.name};
   return {
@@ -52,13 +52,11 @@ void report_privileges(const store::privileges& missing,
        .fix = "GRANT " + privilege + " TO ...;"});
 }
 
-bool check_task(const store::executor& tables, needs::task user,
+void check_task(const store::executor& tables, needs::task user,
                 const need_effect& effect, findings& into) {
-  const auto before = into.size();
   for (const auto& needed : needs::grants)
     if (needed.user == user && !repeats_worker_grant(needed))
       check_grant(tables, needed, effect, into);
-  return into.size() == before;
 }
 
 void check_job_needs(const store::executor& tables, const job_page& next,

@@ -19,8 +19,7 @@ void report_privileges(const store::privileges& missing,
                        const need_effect& effect, findings& into);
 
 /// Checks the grants of a task, and that their tables exist.
-/// @returns whether all needs are met.
-bool check_task(const store::executor& tables, store::needs::task user,
+void check_task(const store::executor& tables, store::needs::task user,
                 const need_effect& effect, findings& into);
 
 /// Checks the tasks that the queue's next jobs give its workers.

@@ -32,24 +32,19 @@ expected<void> probe_locks(connection& link, const database& source,
     });
 }
 
-/// @returns whether the queue's rate limit counts in `inbox_rates`.
-bool check_rate_table(const store::executor& tables, findings& into) {
+/// A service refuses to start without the table, so each finding is an error.
+void check_limiter_needs(const store::executor& tables, findings& into) {
   const auto jobs = store::resolve_for_rates(tables).value_or(*tables.of.name);
-  return check_task({tables.database, tables.sql, jobs}, store::needs::limiter,
-                    {.level = finding::level::advice,
-                     .text = "most_a_minute counts in locks, which a restart "
-                             "resets and which are slow with many keys"},
-                    into);
+  findings found;
+  check_task({tables.database, tables.sql, jobs}, store::needs::limiter,
+             {.text = "a service with most_a_minute does not start"}, found);
+  for (auto& one : found)
+    into.emplace_back(std::move(one)).how = finding::level::fault;
 }
 
 void check_session_locks(connection& link, const database& source,
                          const subscription& queue, findings& into) {
-  const bool locks_rates = queue.settings.most_a_minute
-                           && !check_rate_table({link, source.speaks(), queue},
-                                                into);
-  const bool has_limits = queue.settings.most_at_once || locks_rates;
-  const std::string limit = queue.settings.most_at_once ? "most_at_once"
-                                                        : "most_a_minute";
+  const bool has_limits = queue.settings.most_at_once.has_value();
   // Only on Postgres can the functions of the advisory form be revoked.
   const bool locks_keys = queue.description.kind() == form::advisory
                           && !queue.description.has_custom(event::lock)
@@ -60,7 +55,7 @@ void check_session_locks(connection& link, const database& source,
     into.push_back(
       {.check = "locks",
        .how = finding::level::fault,
-       .text = (has_limits ? limit + " cannot be enforced: "
+       .text = (has_limits ? "most_at_once cannot be enforced: "
                            : "the advisory form cannot lock its keys: ")
                + probed.error().message()});
 }
@@ -81,6 +76,8 @@ findings check_service_needs(connection& link, const database& source,
                              const subscription& queue) {
   const store::executor tables{link, source.speaks(), queue};
   findings all;
+  if (queue.settings.most_a_minute)
+    check_limiter_needs(tables, all);
   check_session_locks(link, source, queue, all);
   check_heartbeat_needs(tables, all);
   report_privileges(store::missing_to_settle(tables),

@@ -87,8 +87,6 @@ expected<mail_page> admin::mail(const subscription& queue, const value& id,
   return run(queue, [&](const detail::admin_call& call) -> expected<mail_page> {
     auto page = read_mail_page(call.tables(), id,
                                at ? store::text_at(**job, *at) : "", options);
-    if (!page && page.error().code() == errc::schema) // no inbox_messages yet
-      page = mail_page{};
     if (page && page->messages.empty() && !*job && !id.is_null())
       return refuse(errc::no_such_job,
                     "there is no job with the id " + id.view().to_display());

@@ -166,11 +166,8 @@ expected<void> message_closer::write_notices() {
 }
 
 /// The replies are read back, because an unread repeat keeps its first reply.
-/// A database without inbox_replies has no requests.
 expected<void> message_closer::finish() {
   const auto tables = batch_->tables();
-  if (!replies_.empty() && tables.exists("inbox_replies") == false)
-    replies_.clear();
   std::vector<store::request_address> requests;
   std::ranges::transform(replies_, std::back_inserter(requests),
                          &store::stored_reply::to);

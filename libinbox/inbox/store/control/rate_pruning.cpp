@@ -12,9 +12,8 @@ expected<bool> rate_pruning::prune_batch(const executor& tables,
   auto& database = tables.database;
   if (!jobs_) {
     const auto jobs = resolve_for_rates(tables);
-    if (!jobs
-        || !can_count_rates({database, tables.sql, *jobs}).value_or(false))
-      return false;
+    if (!jobs)
+      return std::unexpected(jobs.error());
     jobs_ = *jobs;
   }
   auto has_more = database.clock().and_then([&](time_point now) {
@@ -22,11 +21,8 @@ expected<bool> rate_pruning::prune_batch(const executor& tables,
       return delete_idle({database, tables.sql, *jobs_}, now, pace);
     });
   });
-  if (has_more)
-    return has_more;
-  jobs_.reset();
-  if (has_more.error().code() == errc::schema) // the table was dropped
-    return false;
+  if (!has_more)
+    jobs_.reset();
   return has_more;
 }
 

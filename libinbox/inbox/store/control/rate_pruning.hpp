@@ -9,7 +9,6 @@ namespace inbox::store {
 /// 10 seconds. It skips locked rows, so it never waits for a claim.
 class rate_pruning {
 public:
-  /// Does nothing without the table or its grant.
   /// @returns whether more rows may be old enough.
   expected<bool> prune_batch(const executor& tables, prune_pace& pace);
 
@@ -17,7 +16,7 @@ private:
   expected<bool> delete_idle(const executor& tables, time_point now,
                              prune_pace& pace);
 
-  std::optional<table_name> jobs_; ///< resolved; empty while there is no table
+  std::optional<table_name> jobs_; ///< resolved anew after an error
   /// The `prune_at` at which batches begin, past the index entries of deleted
   /// rows. A sweep finds what was skipped.
   std::int64_t position_ = 0;

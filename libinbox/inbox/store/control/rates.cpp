@@ -8,7 +8,6 @@
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/key_match.hpp"
 #include "inbox/store/resolved_table.hpp"
-#include "inbox/store/schema/privileges.hpp"
 #include "inbox/values/text/lists.hpp"
 #include "inbox/values/text/numbers.hpp"
 
@@ -155,20 +154,6 @@ expected<table_name> resolve_for_rates(const executor& tables) {
     .transform([&tables](const std::optional<resolved_table>& found) {
       return found ? found->name : *tables.of.name;
     });
-}
-
-expected<bool> can_count_rates(const executor& tables) {
-  if (auto found = tables.exists("inbox_rates"); !found || !*found)
-    return found;
-  const auto missing = missing_for(tables, needs::limiter);
-  if (tables.database.is_lost()) // a probe that fails finds nothing
-    return refuse(errc::connection_lost,
-                  "the connection ended while inbox_rates was checked");
-  if (missing.empty())
-    return true;
-  return refuse(errc::statement,
-                "this user may not use the table inbox_rates; run GRANT "
-                  + missing.front() + " TO ...");
 }
 
 expected<std::vector<rate_row>> exchange_rates(const executor& tables,

@@ -20,10 +20,6 @@ std::vector<std::string> rates_ddl(const dialect& sql, const table_name& jobs);
 /// this name, so that processes with different search paths share their rates.
 expected<table_name> resolve_for_rates(const executor& tables);
 
-/// Whether the table exists. MySQL hides it from a user without any privilege.
-/// @returns an error that names the grant, if this role may not use it.
-expected<bool> can_count_rates(const executor& tables);
-
 /// Writes each row that is missing, still has its `stamp`, or has only permits
 /// that were free at `idle_at`. A row that is written gets `new_stamp`.
 /// @returns the rows as they are afterwards, in the same order.

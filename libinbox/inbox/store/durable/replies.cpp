@@ -7,6 +7,7 @@
 #include "inbox/store/column_arrays.hpp"
 #include "inbox/store/durable/actor_messages.hpp"
 #include "inbox/store/key_match.hpp"
+#include "inbox/store/schema/privileges.hpp"
 #include "inbox/store/workflows/steps.hpp"
 #include "inbox/values/stable_hash.hpp"
 #include "inbox/values/text/numbers.hpp"
@@ -28,14 +29,6 @@ std::int64_t tagged_nonce(std::uint32_t tag, std::int64_t nonce) {
 
 std::uint32_t tag_in_nonce(std::int64_t nonce) {
   return nonce < 0 ? static_cast<std::uint32_t>(-nonce >> 32U) : 0;
-}
-
-failure with_replies_advice(failure why) {
-  if (why.code() != errc::schema)
-    return why;
-  return {why.code(), why.message()
-                        + "; requests need the table inbox_replies, which "
-                          "inboxctl migrate or inbox::migrate creates"};
 }
 
 std::string stored_code_of(const failure& why) {
@@ -84,18 +77,6 @@ expected<void> keep_replies_of_unread_mail(const executor& tables,
       "request_key IN (?) AND expires_at <= ?",
       {step_time(now + reply_window), keys, step_time(now)});
   });
-}
-
-/// On Postgres, a refused statement would leave an error in the server's log.
-expected<bool> may_prune_replies(const executor& tables) {
-  const auto exists = tables.exists("inbox_replies");
-  if (!exists)
-    return std::unexpected(exists.error());
-  if (!*exists || !tables.traits().has_privilege_functions)
-    return *exists;
-  return tables.any(
-    "SELECT 1 WHERE has_table_privilege(?, 'DELETE')",
-    {tables.sql.quote_table(own_table(*tables.of.name, "inbox_replies"))});
 }
 
 } // namespace
@@ -161,13 +142,12 @@ expected<void> insert_replies(const executor& tables,
        step_time(now + window), tagged_nonce(to.message_tag, nonce++)});
   }
   return insert_rows(
-           tables,
-           "INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
-           "reply, error, error_code, expires_at, nonce)",
-           "ttttttii", values,
-           on_conflict(tables.sql, "nonce = nonce",
-                       "(request_key, actor_key, job_table) DO NOTHING"))
-    .transform_error(with_replies_advice);
+    tables,
+    "INSERT INTO {inbox_replies} (request_key, actor_key, job_table, "
+    "reply, error, error_code, expires_at, nonce)",
+    "ttttttii", values,
+    on_conflict(tables.sql, "nonce = nonce",
+                "(request_key, actor_key, job_table) DO NOTHING"));
 }
 
 expected<std::vector<stored_reply>>
@@ -190,8 +170,7 @@ read_replies(const executor& tables, std::span<const request_address> requests,
       std::ranges::transform(found, std::back_inserter(replies),
                              to_stored_reply);
       return replies;
-    })
-    .transform_error(with_replies_advice);
+    });
 }
 
 failure as_answer(failure why) {
@@ -228,12 +207,11 @@ expected<std::string> reply_for(const request_address& request,
 expected<void> delete_failed_reply(const executor& tables,
                                    const request_address& request,
                                    std::optional<errc> code) {
-  return tables
-    .execute("DELETE FROM {inbox_replies} WHERE request_key = ? AND actor_key "
-             "= ? AND job_table = ? AND error_code LIKE ?",
-             {request.request_key, request.actor_key, tables.of.name->name(),
-              code ? to_string(*code) : "%"})
-    .transform_error(with_replies_advice);
+  return tables.execute(
+    "DELETE FROM {inbox_replies} WHERE request_key = ? AND actor_key "
+    "= ? AND job_table = ? AND error_code LIKE ?",
+    {request.request_key, request.actor_key, tables.of.name->name(),
+     code ? to_string(*code) : "%"});
 }
 
 stored_reply undelivered_reply(request_address request, const failure& why) {
@@ -261,10 +239,7 @@ expected<void> delete_undelivered_reply(const executor& tables,
 /// grant.
 expected<bool> prune_replies(const executor& tables, time_point& from,
                              time_point now) {
-  const auto is_allowed = may_prune_replies(tables);
-  if (!is_allowed)
-    return std::unexpected(is_allowed.error());
-  if (!*is_allowed)
+  if (!has_privilege(tables, needs::replies.name, "DELETE"))
     return false;
   const auto batch = tables.rows(
     "SELECT max(expires_at), count(*), count(CASE WHEN request_key LIKE ? AND "

@@ -112,19 +112,15 @@ expected<std::vector<value>> read_ids_with_key(const executor& tables,
 expected<void> erasure::search(std::span<const erased_job> jobs) {
   for (const auto& job : jobs)
     ids_.emplace(id_text(job.id), job.unique_key);
-  const auto has_mail = tables_.of.jobs->has(column_role::run_id)
-                          ? tables_.exists("inbox_messages")
-                          : false;
-  has_mail_ = has_mail == true;
-  if (!has_mail_)
-    return has_mail.transform([](bool) {});
+  if (!has_mail())
+    return {};
   return find_set_aside()
     .and_then([this] { return find_replies(); })
     .and_then([this] { return find_routed(); });
 }
 
 expected<erase_result> erasure::count(std::span<const erased_job> jobs) const {
-  return (has_mail_ ? count_unread_of(tables_, run_ids_of(jobs)) : 0)
+  return (has_mail() ? count_unread_of(tables_, run_ids_of(jobs)) : 0)
     .transform([&](std::uint64_t unread) {
       return erase_result{.jobs = jobs.size(),
                           .unread = unread,
@@ -144,7 +140,7 @@ expected<erase_result> erasure::run(std::span<const erased_job> jobs,
       return erase_outcome(job);
     });
   for (const auto& job : jobs)
-    if (done && job.is_actor && has_mail_)
+    if (done && job.is_actor && has_mail())
       done = enders.end_actor(job);
   auto result = done.and_then([&] { return count(jobs); });
   return result.and_then([&](const auto&) { return erase_set_aside(enders); })
@@ -257,10 +253,8 @@ expected<void> erasure::find_set_aside() {
 }
 
 expected<void> erasure::find_replies() {
-  const auto has_replies = unique_key_ ? tables_.exists("inbox_replies")
-                                       : false;
-  if (has_replies != true)
-    return has_replies.transform([](bool) {});
+  if (!unique_key_)
+    return {};
   const auto key = unique_key_.value_or("");
   const auto table = tables_.of.name->name();
   const auto is_of_key = [&](sql::writer& out) {

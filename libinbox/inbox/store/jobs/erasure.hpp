@@ -47,6 +47,9 @@ public:
   run(std::span<const erased_job> jobs, const erased_mail_enders& enders) const;
 
 private:
+  [[nodiscard]] bool has_mail() const {
+    return tables_.of.jobs->has(column_role::run_id);
+  }
   expected<void> erase_row(const erased_job& job) const;
   expected<void> erase_dead_letter(const table_name& table,
                                    const erased_job& job) const;
@@ -63,7 +66,6 @@ private:
   executor tables_;
   std::optional<std::string> unique_key_;
   std::map<std::string, std::string> ids_; ///< with their unique keys
-  bool has_mail_ = false;                  ///< The table inbox_messages exists.
   std::vector<mail_item> set_aside_;
   std::vector<value> replies_; ///< the three parts of each key
   std::vector<value> routed_;

@@ -294,8 +294,7 @@ private:
 /// An actor has no trace of its own; each message has one in its stamp.
 expected<void> add_messages(const signal_statements& tables,
                             const mail_by_receiver& mail, time_point now) {
-  auto done = mail_writer{tables, mail, now}.write().transform_error(
-    with_mailbox_advice);
+  auto done = mail_writer{tables, mail, now}.write();
   for (const auto& [job, messages] : mail)
     for (const auto* sent : messages)
       if (done && sent->result && sent->result != signal_result::duplicate
@@ -323,7 +322,6 @@ expected<signal_result> look_for_key(const signal_statements& tables,
     .cells(std::string{select_keys} + "run_id = ? AND message_key = ? AND ?",
            {run_id, text_or_null(message.message_key),
             can_look_for_keys(tables.transaction)})
-    .transform_error(with_mailbox_advice)
     .and_then([&](const std::vector<value>& found) -> expected<signal_result> {
       if (found.empty())
         return signal_result::stored;

@@ -29,16 +29,6 @@ key_match message_ranges(std::span<const value> values) {
 
 } // namespace
 
-failure with_mailbox_advice(failure why) {
-  const std::string_view text = why.message();
-  if (why.code() != errc::schema || text.find("inbox_messages") == text.npos
-      || text.ends_with("inbox::migrate creates"))
-    return why;
-  return {why.code(), why.message()
-                        + "; messages need the table inbox_messages, which "
-                          "inboxctl migrate or inbox::migrate creates"};
-}
-
 expected<std::vector<stored_message>>
 read_messages(const executor& tables, std::string_view run_id,
               std::string_view topic, std::int64_t after, std::size_t most,
@@ -54,8 +44,7 @@ read_messages(const executor& tables, std::string_view run_id,
       std::ranges::transform(found, std::back_inserter(messages),
                              to_stored_message);
       return messages;
-    })
-    .transform_error(with_mailbox_advice);
+    });
 }
 
 expected<void> read_body(const executor& tables, std::string_view run_id,

@@ -37,9 +37,6 @@ struct read_message {
   bool is_open_request = false;
 };
 
-/// Says how to create the table, if it is missing.
-failure with_mailbox_advice(failure why);
-
 /// Up to `most` messages of a topic with an ordinal above `after`, in order.
 /// Those of more than `max_bytes` come without their JSON.
 expected<std::vector<stored_message>>

@@ -30,7 +30,7 @@ expected<std::vector<row>> read_requests(const executor& tables,
 /// Forgets the keys of the open ones.
 expected<void> close_requests(const executor& tables, std::string_view run_id);
 
-/// Zero for a run without a mailbox, even if inbox_messages does not exist.
+/// Zero for a run without a mailbox, which needs no grant on inbox_messages.
 expected<std::uint64_t> count_left_mail(const executor& tables,
                                         std::string_view run_id);
 

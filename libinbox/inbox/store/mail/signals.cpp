@@ -82,9 +82,7 @@ expected<signal_result> commit_signal(connection& database, const dialect& sql,
     done = store::repeat_after_conflict(commit);
   if (done && sent.wakes && wake)
     wake();
-  return done.transform_error(store::with_mailbox_advice).and_then([&sent] {
-    return sent.result;
-  });
+  return done.and_then([&sent] { return sent.result; });
 }
 
 } // namespace inbox

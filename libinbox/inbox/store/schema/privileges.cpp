@@ -177,12 +177,14 @@ bool cannot_create_control_table(const executor& tables) {
 }
 
 /// MySQL hides a forbidden table.
-bool can_read(const executor& tables, std::string_view table) {
+bool has_privilege(const executor& tables, std::string_view table,
+                   std::string_view privilege) {
   if (!tables.traits().has_privilege_functions)
     return tables.exists(table) == true;
   return tables.any(
-           "SELECT 1 WHERE has_table_privilege(to_regclass(?::text), 'SELECT')",
-           {tables.sql.quote_table(own_table(*tables.of.name, table))})
+           "SELECT 1 WHERE has_table_privilege(to_regclass(?::text), ?::text)",
+           {tables.sql.quote_table(own_table(*tables.of.name, table)),
+            std::string{privilege}})
          == true;
 }
 

@@ -38,8 +38,14 @@ bool cannot_create_control_table(const executor& tables);
 /// closed if it does.
 bool refuses_writes(const executor& tables);
 
-/// Whether that table of the library exists, and the user may read it. Runs no
-/// statement that fails, so it is safe in a transaction.
-bool can_read(const executor& tables, std::string_view table);
+/// Whether that table of the library exists, and the user has the privilege. On
+/// MySQL, any privilege counts. Runs no statement that fails, so it is safe in
+/// a transaction, and leaves no error in the server's log.
+bool has_privilege(const executor& tables, std::string_view table,
+                   std::string_view privilege);
+
+inline bool can_read(const executor& tables, std::string_view table) {
+  return has_privilege(tables, table, "SELECT");
+}
 
 } // namespace inbox::store

@@ -11,7 +11,7 @@ using namespace inbox::test;
 
 namespace {
 
-enum class limit_kind : std::uint8_t { none, at_once, rate, rate_locks, both };
+enum class limit_kind : std::uint8_t { none, at_once, rate, both };
 
 struct queue_mix {
   limit_kind limit = limit_kind::rate;
@@ -25,13 +25,11 @@ struct queue_mix {
 /// Each limit is five, and a minute is so long that no rate comes free.
 claims::limit_rules rules_for(limit_kind limit) {
   using enum limit_kind;
-  claims::limit_rules rules{.counts_in_rows = limit == rate || limit == both};
+  claims::limit_rules rules;
   if (limit == at_once || limit == both)
     rules.most_at_once = 5;
-  if (rules.counts_in_rows)
-    rules.rate = claims::rate_rule::in_rows(begun_within(1h, 5));
-  else if (limit == rate_locks)
-    rules.rate = claims::rate_rule::in_locks(begun_within(1h, 5));
+  if (limit == rate || limit == both)
+    rules.rate = claims::rate_rule::for_limit(begun_within(1h, 5));
   return rules;
 }
 
@@ -44,7 +42,7 @@ void add_waiting_keys(model_table& table, const queue_mix& mix) {
       return;
     if (mix.is_ordered && (mix.limit == limit_kind::none || number % 2 == 1))
       table.add(key, 0, 1h);
-    else if (rules_for(mix.limit).counts_in_rows)
+    else if (rules_for(mix.limit).rate)
       table.rates[key] = {.stamp = 1, .free_at = {5, table.now + 1h}};
     else
       table.locks[model_table::lock_of(key)] = 5;
@@ -112,7 +110,7 @@ std::string broken_promises(const queue_mix& mix, unsigned seed) {
 CAF_TEST(each mix waits cheaply and starts free jobs soon and in claim order) {
   using enum limit_kind;
   unsigned seed = 0;
-  for (const auto limit : {none, at_once, rate, rate_locks, both})
+  for (const auto limit : {none, at_once, rate, both})
     for (const bool is_fair : {false, true})
       for (const bool is_ordered : {false, true})
         for (const std::size_t keys : {1U, 30U, 1000U}) {
@@ -156,8 +154,7 @@ CAF_TEST(two processes reach any rate together and never exceed it) {
     for (std::size_t job = 0; job < jobs; ++job)
       table.add("api");
     const claims::limit_rules rules{
-      .rate = claims::rate_rule::in_rows(begun_within(1min, rate)),
-      .counts_in_rows = true};
+      .rate = claims::rate_rule::for_limit(begun_within(1min, rate))};
     model_process first{table, false, rules};
     model_process second{table, false, rules};
     CAF_CHECK(table.run(duration{63s} * jobs / rate, [&] {

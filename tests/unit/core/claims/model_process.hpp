@@ -133,12 +133,8 @@ private:
 
   void start(const job& next, std::optional<claims::job_permit> permit) {
     started.emplace_back(table_.now, next);
-    if (permit) {
+    if (permit)
       book_.on_started(next.key, *permit, table_.now);
-      for (const auto lock : std::exchange(permit->for_a_time, {}))
-        table_.after(rate().kept - 500us,
-                     [this, lock] { --table_.locks[lock]; });
-    }
     table_.after(1ms, [this, next, permit] {
       if (permit)
         book_.on_end(next.key, permit, table_.now);
@@ -174,9 +170,8 @@ private:
   void follow_book() {
     const auto news = book_.take_news();
     for (const auto& permit : news.dropped)
-      for (const auto& locks : {permit.while_running, permit.for_a_time})
-        for (const auto lock : locks)
-          --table_.locks[lock];
+      if (permit.lock)
+        --table_.locks[*permit.lock];
     for (const auto& key : news.lock_keys)
       take_lock(key);
     if (news.wants_count)
@@ -189,23 +184,18 @@ private:
       admit_soon();
   }
 
-  [[nodiscard]] claims::rate_rule rate() const {
-    return book_.rules().rate.value_or(claims::rate_rule{});
-  }
-
   void take_lock(const std::string& key) {
     const auto lock = model_table::lock_of(key);
     const auto most = book_.rules().most_at_once;
     table_.send(
       [this, lock, most] {
         auto& held = table_.locks[lock];
-        const bool is_free = held < most.value_or(rate().permits);
+        const bool is_free = held < most.value_or(1);
         held += is_free ? 1 : 0;
         return is_free;
       },
-      [this, key, lock, most](bool is_taken, auto) {
-        claims::job_permit permit{.taken = table_.now};
-        (most ? permit.while_running : permit.for_a_time).push_back(lock);
+      [this, key, lock](bool is_taken, auto) {
+        const claims::job_permit permit{.lock = lock, .taken = table_.now};
         book_.on_lock(key, is_taken ? std::optional{permit} : std::nullopt,
                       table_.now);
         follow();

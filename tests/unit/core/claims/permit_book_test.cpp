@@ -21,8 +21,7 @@ struct one_key {
   void start_first_job() {
     book.on_waiting("k");
     CAF_REQUIRE(admit() == soon);
-    book.on_lock("k", claims::job_permit{.while_running = {7}, .taken = now},
-                 now);
+    book.on_lock("k", claims::job_permit{.lock = 7, .taken = now}, now);
     CAF_REQUIRE(admit() == granted);
     book.take_news();
   }
@@ -45,8 +44,7 @@ struct one_key {
 };
 
 claims::limit_rules one_a_minute() {
-  return {.rate = claims::rate_rule::in_rows(begun_within(1min, 1)),
-          .counts_in_rows = true};
+  return {.rate = claims::rate_rule::for_limit(begun_within(1min, 1))};
 }
 
 } // namespace
