@@ -326,8 +326,10 @@ CAF_TEST(a rate limit does not start without its grant) {
     check_refused(s.refusal_of(queue), errc::schema, {"GRANT", "inbox_rates"});
     worker.grant("SELECT, INSERT, UPDATE, DELETE", s.name("inbox_rates"));
     s.add();
+    worker.grant("INSERT", s.name("settlements"));
     auto& served = s.serve(queue, ack());
-    INBOX_UNTIL(s, s.count() == 0);
+    INBOX_UNTIL(s, s.seen.size() == 1);
+    CAF_CHECK_EQUAL(s.count("inbox_rates"), 1);
     s.stop(served);
   }
 }
@@ -355,6 +357,17 @@ CAF_TEST(a pause in another schema refuses the start until it is migrated) {
     INBOX_UNTIL(s.own, s.own.count() == 0);
     CAF_CHECK_EQUAL(s.shared.stored_pauses(), 1); // it may hold other tenants
   }
+}
+
+CAF_TEST(migrate creates nothing in an earlier schema of the path) {
+  shared_control s{path_order::shared_first};
+  const auto count_tables = [&s] {
+    return s.shared.count("pg_tables WHERE schemaname = current_schema()");
+  };
+  const auto before = count_tables();
+  s.own.migrate();
+  CAF_CHECK_EQUAL(count_tables(), before);
+  CAF_CHECK_EQUAL(s.own.count(s.own.name("inbox_ingested")), 0);
 }
 
 CAF_TEST(a cancellation in another schema is migrated) {
@@ -434,7 +447,7 @@ CAF_TEST(a conversion that fails halfway changes nothing and can be repeated) {
   const auto alter = "ALTER TABLE " + s.own.name("inbox_control");
   s.own.db().run(alter + " ADD CONSTRAINT no_end CHECK (kind <> 'converted')");
   s.own.migrate();
-  CAF_CHECK_EQUAL(s.own.count("inbox_control"), 0);
+  CAF_CHECK_EQUAL(s.own.count(s.own.name("inbox_control")), 0);
   s.check_asks_for_migration(s.own.refusal_of(s.own.bare()));
   s.own.db().run(alter + " DROP CONSTRAINT no_end");
   s.own.migrate();

@@ -117,6 +117,9 @@ expected<void> create_described(const admin_call& call,
     else if (index->ending != "_turns") // `add_turn_index` knows the key's type
       indexes.push_back(std::move(*index));
   }
+  // The first statement is for the job table. Postgres would create that again
+  // in the first schema of the search path, where it hides the existing one.
+  tables.erase(tables.begin());
   const auto create = [&] {
     return resolve_table(call.link, call.sql, name)
       .and_then([&](const auto& found) {

@@ -19,7 +19,7 @@ namespace {
 /// Tables of the library, and the statements that create those that are
 /// missing.
 struct table_group {
-  table_name beside;
+  table_name beside; ///< where their users look for them
   std::vector<store::needs::used_table> tables;
   std::vector<std::string> ddl;
 };
@@ -44,7 +44,7 @@ std::vector<table_group> shared_tables(const dialect& sql,
                  .ddl = store::rates_ddl(sql, resolved)});
   all.push_back({.beside = jobs,
                  .tables = {needs::ingested},
-                 .ddl = {ingested_ids{sql, queue}.ddl()}});
+                 .ddl = {ingested_ids::ddl(sql, resolved)}});
   return all;
 }
 

@@ -22,9 +22,9 @@ ingested_ids::ingested_ids(const dialect& sql, const subscription& queue)
 
 /// The unique constraint is the index for pruning. Unlike CREATE INDEX it fits
 /// into one statement on every database.
-std::string ingested_ids::ddl() const {
+std::string ingested_ids::ddl(const dialect& sql, const table_name& beside) {
   return store::
-    write(sql_, jobs_,
+    write(sql, beside,
           "CREATE TABLE IF NOT EXISTS {inbox_ingested} (queue {text:330} NOT "
           "NULL, message {text:400} NOT NULL, seen_at BIGINT NOT NULL, PRIMARY "
           "KEY (queue, message), UNIQUE (seen_at, queue, message)){options}")

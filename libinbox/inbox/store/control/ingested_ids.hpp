@@ -16,7 +16,8 @@ public:
   ingested_ids(const dialect& sql, const subscription& queue);
 
   /// CREATE TABLE IF NOT EXISTS, without a semicolon.
-  std::string ddl() const;
+  std::string ddl() const { return ddl(sql_, jobs_); }
+  static std::string ddl(const dialect& sql, const table_name& beside);
 
   /// Creates the table if it is missing.
   expected<void> create(connection& link) const;
