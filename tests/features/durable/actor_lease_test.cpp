@@ -92,3 +92,17 @@ CAF_TEST(signals have the short lease of actors only if those have it) {
   CAF_CHECK(signals_beside({flows, actors_with({.lease = 1min})}).lease()
             == 30s);
 }
+
+CAF_TEST(an actor with a poll interval does not poll sooner after a message) {
+  workflow_shop shop{cell::sqlite_lease};
+  const durable<lease_reader, order> steady{"readers", {.table = shop.table}};
+  unbox(
+    shop.server
+      ->serve(steady, &shop, {.poll_interval = 1h, .direct_requests = false})
+      .start());
+  unbox(steady.ask(*shop.server, "a", order{}, 2min));
+  // By default, the queue would poll more than ten times in this time.
+  shop.server->wait(500ms);
+  CAF_CHECK_LESS_OR_EQUAL(shop.server->snapshot().queues.front().empty_claims,
+                          6U);
+}
