@@ -370,6 +370,47 @@ CAF_TEST(migrate creates nothing in an earlier schema of the path) {
   CAF_CHECK_EQUAL(s.own.count(s.own.name("inbox_ingested")), 0);
 }
 
+CAF_TEST(migrate hides no dead letters behind an earlier schema of the path) {
+  shared_control s{path_order::shared_first};
+  s.own.db().run("CREATE TABLE " + s.own.name("dead") + " (LIKE jobs)");
+  table_spec spec{
+    .name = "plain",
+    .columns = {
+      {.name = "id", .role = column_role::id, .type = column_type::integer},
+      {.name = "attempt",
+       .role = column_role::attempt,
+       .type = column_type::integer}}};
+  const subscription queue{"plain",
+                           unbox(table::make(std::move(spec))),
+                           {.max_attempts = 2, .dead_letter = "dead"}};
+  unbox(admin{s.own.make_pool()}.create_tables(queue));
+  CAF_CHECK_EQUAL(
+    s.shared.count(
+      "pg_tables WHERE schemaname = current_schema() AND tablename = 'dead'"),
+    0);
+}
+
+CAF_TEST(a missing workflow table is created beside the others) {
+  shared_control s{path_order::shared_first};
+  unbox(admin{s.own.make_pool()}.migrate(s.own.name("inbox_jobs")));
+  s.own.db().run("DROP TABLE inbox_replies");
+  unbox(admin{s.own.make_pool()}.migrate());
+  CAF_CHECK_EQUAL(s.own.count(s.own.name("inbox_replies")), 0);
+  CAF_CHECK_EQUAL(
+    s.shared.count("pg_tables WHERE schemaname = current_schema() AND "
+                   "tablename = 'inbox_steps'"),
+    0);
+}
+
+CAF_TEST(a worker that cannot read the pauses of another schema says so) {
+  shared_control s;
+  const worker_login worker{s.own};
+  worker.log_in();
+  auto& served = s.own.serve(s.own.bare(), ack());
+  CAF_CHECK_EQUAL(s.own.logged("pause and cancel", log_level::warning), 1U);
+  s.own.stop(served);
+}
+
 CAF_TEST(a cancellation in another schema is migrated) {
   shared_control s;
   s.shared.db().run(
@@ -421,7 +462,13 @@ CAF_TEST(a schedule keeps its own cursor when another tenant is ahead) {
     short_id(value_view::text(s.own.schema() + ".jobs | emails | reports")),
     s.own.name("inbox_control")));
   s.own.db().run("DROP TABLE " + s.own.name("inbox_control"));
+  s.own.db().run("DELETE FROM jobs");
+  // Another queue is migrated first, and no job shows the schedule's group.
+  auto other = s.own.bare();
+  other.name = "letters";
+  unbox(admin{s.own.make_pool()}.create_tables(other));
   s.own.migrate();
+  s.own.add();
   CAF_CHECK_EQUAL(s.shared.count("inbox_control"), 2);
   s.own.run_schedule("07:20");
   CAF_CHECK_EQUAL(s.own.count(), 1);

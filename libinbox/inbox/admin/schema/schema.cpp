@@ -117,14 +117,21 @@ expected<void> create_described(const admin_call& call,
     else if (index->ending != "_turns") // `add_turn_index` knows the key's type
       indexes.push_back(std::move(*index));
   }
-  // The first statement is for the job table. Postgres would create that again
-  // in the first schema of the search path, where it hides the existing one.
-  tables.erase(tables.begin());
-  const auto create = [&] {
-    return resolve_table(call.link, call.sql, name)
-      .and_then([&](const auto& found) {
-        return store::execute_all(call.link, found ? tables : all);
-      });
+  // The statements are for the job table, and then for the dead letters.
+  // Postgres would create either again in the first schema of the search path,
+  // where it hides the existing one.
+  const auto create = [&]() -> expected<void> {
+    const auto jobs = resolve_table(call.link, call.sql, name);
+    const auto dead = resolve_table(
+      call.link, call.sql, call.queue.dead_letter_table().value_or(name));
+    if (!jobs || !dead)
+      return std::unexpected(jobs ? dead.error() : jobs.error());
+    auto missing = *jobs ? tables : all;
+    if (*dead && call.queue.dead_letter_table())
+      std::erase(missing, tables.back());
+    if (*jobs)
+      std::erase(missing, tables.front());
+    return store::execute_all(call.link, missing);
   };
   return with_migration_lock(call.link, source.lock_for_changes(), create)
     .and_then([&] { return completion_of(call, waits).add_indexes(indexes); })

@@ -24,12 +24,26 @@ struct table_group {
   std::vector<std::string> ddl;
 };
 
+/// A missing workflow table goes beside the others. In the first schema of
+/// Postgres's search path, new tables would hide those that hold the steps.
+expected<table_name> workflow_home(const store::executor& tables) {
+  const auto& jobs = *tables.of.name;
+  return table_name::make(jobs.schema(), std::string{store::needs::steps.name})
+    .and_then([&](const table_name& steps) {
+      return resolve_table(tables.database, tables.sql, steps);
+    })
+    .and_then([&](const auto& steps) -> expected<table_name> {
+      return steps ? table_name::make(steps->name.schema(), jobs.name()) : jobs;
+    });
+}
+
 /// The one list of what a migration creates besides the job table and
 /// `inbox_control`. It depends on no setting, so that `inbox::migrate`, which
 /// knows none, creates all.
 std::vector<table_group> shared_tables(const dialect& sql,
                                        const subscription& queue,
-                                       const table_name& resolved) {
+                                       const table_name& resolved,
+                                       const table_name& workflows) {
   namespace needs = store::needs;
   const auto& jobs = queue.description.name();
   std::vector<table_group> all;
@@ -38,7 +52,7 @@ std::vector<table_group> shared_tables(const dialect& sql,
                    .tables = {needs::workflow_versions, needs::steps,
                               needs::fan_outs, needs::children, needs::messages,
                               needs::replies, needs::processes},
-                   .ddl = workflow_ddl(sql, jobs)});
+                   .ddl = workflow_ddl(sql, workflows)});
   all.push_back({.beside = resolved,
                  .tables = {needs::rates},
                  .ddl = store::rates_ddl(sql, resolved)});
@@ -88,13 +102,15 @@ expected<void> schema_completion::add_workflow_tables() const {
   const auto exist = has_workflow_tables(tables_);
   if (!exist || *exist)
     return exist.transform([](bool) {});
-  return run_locked(workflow_ddl(tables_.sql, *tables_.of.name));
+  return workflow_home(tables_).and_then([this](const table_name& home) {
+    return run_locked(workflow_ddl(tables_.sql, home));
+  });
 }
 
 expected<void>
 schema_completion::convert_old_control(const table_name& resolved) const {
   auto& link = tables_.database;
-  const auto old = find_old_control_table(link, tables_.sql, *tables_.of.name,
+  const auto old = find_conversion_source(link, tables_.sql, *tables_.of.name,
                                           resolved);
   if (!old || !*old)
     return old.transform([](const auto&) {});
@@ -103,7 +119,7 @@ schema_completion::convert_old_control(const table_name& resolved) const {
                std::format("this user may not read {}, so any pauses and "
                            "schedule positions there are not converted",
                            (*old)->name.qualified()));
-  if ((*old)->unconverted.empty())
+  if (!(*old)->has_rows_for(queue_, resolved))
     return {};
   return with_migration_lock(
     link, schema_source::of(target_)->lock_for_changes(),
@@ -127,9 +143,12 @@ expected<void> schema_completion::add_shared_tables() const {
   const auto scope = control_scope::find(link, tables_.sql, *tables_.of.name);
   if (!scope)
     return std::unexpected(scope.error());
+  const auto workflows = workflow_home(tables_);
+  if (!workflows)
+    return std::unexpected(workflows.error());
   auto done = add_control_table(*scope);
-  for (const auto& group :
-       shared_tables(tables_.sql, queue_, scope->queue_table().name))
+  for (const auto& group : shared_tables(tables_.sql, queue_,
+                                         scope->queue_table().name, *workflows))
     done = done.and_then([&] { return has_all(link, tables_.sql, group); })
              .and_then([&](bool is_whole) {
                return is_whole ? expected<void>{} : run_locked(group.ddl);

@@ -95,6 +95,32 @@ expected<stored_lines> read_if_allowed(connection& database, const dialect& sql,
   return stored_lines{};
 }
 
+/// The control table that is found beside a name, unless it is the queue's own.
+expected<std::optional<old_control_table>>
+read_old_control_table(connection& database, const dialect& sql,
+                       const table_name& beside, const table_name& resolved) {
+  const auto found = resolve_table(database, sql, control_table_name(beside));
+  if (!found)
+    return std::unexpected(found.error());
+  if (!*found || (*found)->name.schema() == resolved.schema())
+    return std::nullopt;
+  old_control_table old{.name = (*found)->name};
+  old.is_readable = store::can_read({database, sql, old.name}, "inbox_control");
+  return read_if_allowed(database, sql, old.name)
+    .and_then([&](stored_lines rows) {
+      old.rows = std::move(rows);
+      return read_if_allowed(database, sql, resolved);
+    })
+    .transform([&old](const stored_lines& own) {
+      old.unconverted = find_unconverted(old, own);
+      return std::optional{std::move(old)};
+    });
+}
+
+std::string cursor_group(const subscription& queue) {
+  return queue.description.has(column_role::group) ? queue.group() : "";
+}
+
 /// The steps of `convert_control_rows`.
 class control_conversion {
 public:
@@ -109,6 +135,12 @@ public:
         return row.kind == control_rows::slot_kind ? copy_schedule(row)
                                                    : add(row);
       });
+    // The schema's rows may have been converted for another queue.
+    for (const auto& row : old_.rows)
+      if (row.kind == control_rows::slot_kind)
+        done = done.and_then([&] {
+          return move_cursor(row.name, cursor_group(*tables_.of.queue));
+        });
     return done.and_then([this] {
       return add(
         {.kind = converted_kind, .name = old_.name.schema(), .value = "-"});
@@ -135,7 +167,7 @@ private:
   /// A cursor's name is a hash, so each possible group has to be tried.
   expected<void> find_groups() {
     const bool has_groups = tables_.of.jobs->has(column_role::group);
-    groups_ = {has_groups ? tables_.of.queue->group() : ""};
+    groups_ = {cursor_group(*tables_.of.queue)};
     if (!has_groups
         || !std::ranges::contains(old_.rows, control_rows::cursor_kind,
                                   &control_line::kind))
@@ -207,6 +239,18 @@ void share_control_table(connection& database, const dialect& sql,
                            {});
 }
 
+bool old_control_table::has_rows_for(const subscription& queue,
+                                     const table_name& resolved) const {
+  const auto has_cursor = [&](const control_line& slot) {
+    return slot.kind == control_rows::slot_kind
+           && find_control_row(rows, control_rows::cursor_kind,
+                               control_rows::cursor_name(resolved.qualified(),
+                                                         cursor_group(queue),
+                                                         slot.name));
+  };
+  return !unconverted.empty() || std::ranges::any_of(rows, has_cursor);
+}
+
 failure old_control_table::needs_migration() const {
   return {errc::schema,
           std::format("{} holds pauses, cancellations or schedule positions "
@@ -220,21 +264,25 @@ find_old_control_table(connection& database, const dialect& sql,
                        const table_name& spelt, const table_name& resolved) {
   if (!spelt.schema().empty() || resolved.schema().empty())
     return std::nullopt;
-  const auto found = resolve_table(database, sql, control_table_name(spelt));
-  if (!found)
-    return std::unexpected(found.error());
-  if (!*found || (*found)->name.schema() == resolved.schema())
+  return read_old_control_table(database, sql, spelt, resolved);
+}
+
+expected<std::optional<old_control_table>>
+find_conversion_source(connection& database, const dialect& sql,
+                       const table_name& spelt, const table_name& resolved) {
+  auto old = find_old_control_table(database, sql, spelt, resolved);
+  if (!old || *old || !spelt.schema().empty() || resolved.schema().empty())
+    return old;
+  const auto own = read_if_allowed(database, sql, resolved);
+  if (!own)
+    return std::unexpected(own.error());
+  const auto marker = std::ranges::find(*own, std::string_view{converted_kind},
+                                        &control_line::kind);
+  if (marker == own->end())
     return std::nullopt;
-  old_control_table old{.name = (*found)->name};
-  old.is_readable = store::can_read({database, sql, old.name}, "inbox_control");
-  return read_if_allowed(database, sql, old.name)
-    .and_then([&](stored_lines rows) {
-      old.rows = std::move(rows);
-      return read_if_allowed(database, sql, resolved);
-    })
-    .transform([&old](const stored_lines& own) {
-      old.unconverted = find_unconverted(old, own);
-      return std::optional{std::move(old)};
+  return table_name::make(marker->name, resolved.name())
+    .and_then([&](const table_name& beside) {
+      return read_old_control_table(database, sql, beside, resolved);
     });
 }
 
@@ -266,10 +314,10 @@ expected<void> convert_control_rows(connection& database, const dialect& sql,
   };
   return store::write_optional(database, lock)
     .and_then([&](const auto&) {
-      return find_old_control_table(database, sql, *tables.of.name, resolved);
+      return find_conversion_source(database, sql, *tables.of.name, resolved);
     })
     .and_then([&](const std::optional<old_control_table>& old) {
-      return old && !old->unconverted.empty()
+      return old && old->has_rows_for(queue, resolved)
                ? control_conversion{tables, resolved, *old}.run()
                : expected<void>{};
     });

@@ -6,6 +6,7 @@
 // `migrate` copies such rows once. Until then, whatever depends on one refuses.
 
 #include "inbox/store/control_table.hpp"
+#include "inbox/table/subscription.hpp"
 
 namespace inbox {
 
@@ -35,6 +36,10 @@ struct old_control_table {
   /// control table still has to get, as they will be stored there.
   std::vector<control_line> unconverted{};
 
+  /// Whether it has unconverted rows, or a cursor of this queue's schedules.
+  [[nodiscard]] bool has_rows_for(const subscription& queue,
+                                  const table_name& resolved) const;
+
   /// The error for work that depends on one of `unconverted`.
   [[nodiscard]] failure needs_migration() const;
 };
@@ -44,6 +49,12 @@ struct old_control_table {
 /// @returns nothing unless the search path leads to another schema's table.
 expected<std::optional<old_control_table>>
 find_old_control_table(connection& database, const dialect& sql,
+                       const table_name& spelt, const table_name& resolved);
+
+/// As `find_old_control_table`, but also finds a table that a conversion has
+/// hidden. That can still hold the schedule cursors of other queues.
+expected<std::optional<old_control_table>>
+find_conversion_source(connection& database, const dialect& sql,
                        const table_name& spelt, const table_name& resolved);
 
 /// Gives the control table beside `resolved` the grants of the table `old`.

@@ -27,8 +27,16 @@ expected<void> control_scope::locate(connection& database) {
     return std::unexpected(exists.error());
   has_home_ = *exists;
   awaited_ = has_home_ ? "" : home().lookup();
-  return !has_home_ && table_.hides_tables ? locate_hidden(database)
-                                           : expected<void>{};
+  if (has_home_)
+    return {};
+  if (table_.hides_tables)
+    return locate_hidden(database);
+  return find_old_control_table(database, *sql_, spelt_, table_.name)
+    .transform([this](const std::optional<old_control_table>& old) {
+      if (old && !old->is_readable)
+        blind_spot_ = failure{
+          errc::statement, "this user may not read " + old->name.qualified()};
+    });
 }
 
 /// Only a read shows whether the table is missing or forbidden.
