@@ -135,8 +135,9 @@ expected<void> payload_parser::end_payload() {
     return inbox::refuse(
       errc::undecodable,
       checked.error().message()
-        + "; save the input as UTF-8, or name its encoding, as in --encoding "
-          "UTF-16 or --encoding WINDOWS-1252"
+        + (decoder_ ? "; check the name after --encoding"
+                    : "; save the input as UTF-8, or name its encoding, as in "
+                      "--encoding UTF-16 or --encoding WINDOWS-1252")
         + (format_ == input_format::lines ? ", or pass --binary" : ""));
   return format_ == input_format::jsonl ? end_json_line(payload())
                                         : on_payload_(payload(), line_);

@@ -187,9 +187,6 @@ expected<queue_settings> read_queue(section& in,
   auto described = describe(in, spec);
   if (!described)
     return std::unexpected(std::move(described).error());
-  if (in.has("lease") && described->kind() != form::lease)
-    in.refuse("lease", "lease is set and no column of the table has the role "
-                       "locked_until; remove lease or name the column");
   subscription queue{in.key(), std::move(*described), how};
   // A program has no transaction. Whoever serves the queue by a function of his
   // own may let it take one, and is told then if it does not.

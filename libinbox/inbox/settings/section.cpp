@@ -28,6 +28,9 @@ std::string quoting_hint(const std::string& path, const std::string& name,
   const auto* inside = std::get_if<node::members>(&unknown.value.held);
   if (!inside || kind == "standard_table" || path != kind + "." + name)
     return {};
+  if (unknown.key == "custom" || unknown.key == "own")
+    return "custom SQL goes into [" + path
+           + ".custom], and needs a table of your own; ";
   auto dotted = name + "." + unknown.key;
   while (inside->size() == 1) {
     const auto& only = inside->front();

@@ -42,7 +42,9 @@ CAF_TEST(each refusal names file and line and what to do) {
      "jobs.toml:2: [database] unknown key \"ulr\"; legal keys: url, pool, "
      "listen_notify, prepared_statements, wal, password_file"},
     {"[standard_table]\n[queue.q.own]\nack = \"SELECT 1\"\n",
-     errc::invalid_config, "jobs.toml:2: [queue.q] unknown key \"own\""},
+     errc::invalid_config,
+     "jobs.toml:2: [queue.q] unknown key \"own\"; custom SQL goes into "
+     "[queue.q.custom]"},
     {"[!]\n", errc::invalid_config, "jobs.toml:1: not readable as TOML"},
     {"\u0436 = 1\n", errc::invalid_config, "jobs.toml:1: not readable as TOML"},
     {"a = \"\"\"\\\n \u00e9\"\"\"\n", errc::invalid_config,
