@@ -12,8 +12,9 @@ namespace inbox::test {
 
 namespace {
 
-/// Sanitized tests take about four times as long.
-constexpr auto longest_wait = has_address_sanitizer ? 120s : 30s;
+/// Only ends a test that hangs. Thousands of jobs can take over 30 seconds on a
+/// slow machine, or with a sanitizer.
+constexpr auto longest_wait = 120s;
 
 } // namespace
 
