@@ -148,22 +148,18 @@ CAF_TEST(binary lines and whole payloads keep every byte) {
 CAF_TEST(lines in another encoding need its name) {
   const auto at = sqlite_place(bare_queue());
   const std::string latin1 = "1\r\n\"Zo\xeb\"\r\n";
-  const struct {
-    std::string input;
-    std::string encoding;
-    std::string error;
-  } cases[] = {
+  const std::tuple<std::string, std::string, std::string> cases[] = {
     {latin1, "WINDOWS-1252", "standard input: line 2 is not UTF-8"},
     {"\xff\xfe" + as_utf16(latin1), "UTF-16", "as UTF-16 does"},
     {"\xff\xfe" + as_utf16(latin1), "utf-16le", "as UTF-16 does"},
     {as_utf16(latin1), "UTF-16LE", "as UTF-16 does"},
   };
   for (const auto* format : {"--lines", "--jsonl"})
-    for (const auto& c : cases) {
-      const auto ended = at->run({"enqueue", "bare", format}, c.input);
+    for (const auto& [input, encoding, error] : cases) {
+      const auto ended = at->run({"enqueue", "bare", format}, input);
       CAF_CHECK_EQUAL(ended.code, 1);
-      CAF_CHECK(ended.says(c.error) && ended.says("--encoding"));
-      at->run({"enqueue", "bare", format, "--encoding", c.encoding}, c.input);
+      CAF_CHECK(ended.says(error) && ended.says("--encoding"));
+      at->run({"enqueue", "bare", format, "--encoding", encoding}, input);
       CAF_CHECK_EQUAL(take_payloads(*at), (texts{"1", "\"Zo\u00eb\""}));
     }
 }

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdint>
 #include <format>
 #include <utility>
 
@@ -46,7 +47,7 @@ int iconv_decoder::convert(char** input, std::size_t* size, std::string& text) {
     auto* end = buffer.data();
     auto room = buffer.size();
     const auto result = iconv(handle_.get(), input, size, &end, &room);
-    error = result == static_cast<std::size_t>(-1) ? errno : 0;
+    error = result == SIZE_MAX ? errno : 0;
     text.append(buffer.data(), end);
   }
   return error;

@@ -373,16 +373,17 @@ CAF_TEST(migrate creates nothing in an earlier schema of the path) {
 CAF_TEST(migrate hides no dead letters behind an earlier schema of the path) {
   shared_control s{path_order::shared_first};
   s.own.db().run("CREATE TABLE " + s.own.name("dead") + " (LIKE jobs)");
-  table_spec spec{
+  table_spec spec;
+  spec.name = "plain";
+  spec.columns = {
+    {.name = "id", .role = column_role::id, .type = column_type::integer},
+    {.name = "attempt",
+     .role = column_role::attempt,
+     .type = column_type::integer}};
+  const subscription queue{
     .name = "plain",
-    .columns = {
-      {.name = "id", .role = column_role::id, .type = column_type::integer},
-      {.name = "attempt",
-       .role = column_role::attempt,
-       .type = column_type::integer}}};
-  const subscription queue{"plain",
-                           unbox(table::make(std::move(spec))),
-                           {.max_attempts = 2, .dead_letter = "dead"}};
+    .description = unbox(table::make(std::move(spec))),
+    .settings = {.max_attempts = 2, .dead_letter = "dead"}};
   unbox(admin{s.own.make_pool()}.create_tables(queue));
   CAF_CHECK_EQUAL(
     s.shared.count(

@@ -4,7 +4,6 @@
 
 #include "inbox/actors/workers/log_queue.hpp"
 #include "inbox/test/eventually.hpp"
-#include "inbox/test/sanitizer.hpp"
 #include "inbox/test/stand.hpp"
 #include "inbox/test/unit.hpp"
 

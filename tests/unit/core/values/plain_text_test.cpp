@@ -18,7 +18,7 @@ CAF_TEST(a CRLF that is split between pieces is one line end) {
   std::string text;
   for (const auto* piece : {"x\r", "", "\n", "\ny\r", "z"})
     text += filter.add(piece);
-  CAF_CHECK_EQUAL(text, "x\n\ny\nz");
+  CAF_CHECK(text == "x\n\ny\nz");
 }
 
 CAF_TEST(other encodings are refused with the line and the cause) {

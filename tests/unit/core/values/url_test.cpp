@@ -80,7 +80,7 @@ CAF_TEST(an invalid URL is refused without its password) {
 CAF_TEST(a host and a port are printed as they were written) {
   for (const std::string text :
        {"", "db", "db:0", ":1", "[::1]", "[::1]:65535"})
-    CAF_CHECK_EQUAL(host_port::parse(text).value().to_string(), text);
+    CAF_CHECK(host_port::parse(text).value().to_string() == text);
   for (const auto* text :
        {"db:", "db:x", "db:-1", "db:65536", "[::1", "[::1]7"})
     CAF_CHECK(!host_port::parse(text));
