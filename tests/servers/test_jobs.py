@@ -146,11 +146,11 @@ class Jobs(ServerTest):
                          "[queue.rate]\nmost_a_minute = 600")
             self.ctl("producer", "enqueue one --payload hold --key a")
             self.ctl("producer", "enqueue rate --payload x --key a --count 3")
-            self.ctl("worker", "doctor")
+            self.ctl("worker limiter", "doctor")
             self.start("worker", "serve one")
             self.wait(lambda: self.lines("ran.one"))
             self.assertEqual(self.holders_of_released_lock_name(), [1])
-            self.start("worker", "serve")
+            self.start("worker limiter", "serve")
             for key in "ab":
                 self.ctl("producer",
                          f"enqueue one --payload {key} --key {key}")
@@ -174,7 +174,7 @@ class Jobs(ServerTest):
             self.assertEqual(self.jobs("status", "q"), ["done"] * 2)
 
     def holders_of_released_lock_name(self):
-        """Release c38fb624 takes this lock for the key a of the queue one."""
+        """Release 0.5.0 takes this lock for the key a of the queue one."""
         number = 1546161040663766186
         if IS_POSTGRES:
             return self.sql(
