@@ -240,11 +240,16 @@ class LongRunning(unittest.TestCase):
     def test_advisory_form(self):
         self.project.database.executescript(
             "CREATE TABLE work (id INTEGER PRIMARY KEY, body TEXT);"
-            "INSERT INTO work (body) VALUES ('hold'), ('release'), ('echo')")
+            "INSERT INTO work (body) VALUES ('hold')")
         self.project.configure(
             "[queue.q]", 'table = "work"', 'lock_key = "work-{id}"',
             'columns = {id = "id", payload = "body"}')
-        self.serve_all("--workers", "2")
+        service = self.serve("--until-empty", "--workers", "2")
+        # Two workers send their jobs in any order, and the hold must be first.
+        self.project.wait_until(lambda: self.project.events("job"))
+        self.project.database.executescript(
+            "INSERT INTO work (body) VALUES ('release'), ('echo')")
+        service.finish()
         self.assertEqual(json.loads(self.project.events("line")[0])["lock"],
                          "work-3")
         self.assertEqual(
