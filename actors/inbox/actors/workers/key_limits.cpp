@@ -93,7 +93,7 @@ handled key_limits::pass(const delivery& d, context& about,
                          const handler& next) {
   on_arrived(d);
   if (auto may_start = await_permit(d.number(), about.client());
-      may_start != true) {
+      !may_start || !*may_start) {
     on_end(d.number());
     if (!may_start)
       return refuse(errc::not_started, may_start.error().message());
