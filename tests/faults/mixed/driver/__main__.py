@@ -17,6 +17,7 @@ from pathlib import Path
 
 from . import (bank, configuration, faults, front, operations, processes, rules,
                second_month, trips)
+from .evidence import print_evidence
 from .history import History, Tables, read_events, record
 from .mistakes import MISTAKES, unnoticed_mistakes
 from .servers import (DATABASES, Broker, Failure, pause, run, save_server_files,
@@ -262,6 +263,7 @@ def main():
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:
+        print_evidence(history)
         save_server_files()
         raise Failure(f"see {work}; INBOX_TEST_SEED={options.seed} repeats "
                       "the faults")

@@ -40,8 +40,11 @@ class Excuses:
             {**offer, "kind": "long_write", "target": offer["process"]}
             for offer in history.events["offer"] if self.database == "sqlite"
             and offer["time"] - offer.get("begun", math.inf) > LEASE / 3]
-        self.faults = sorted([*history.events["fault"], *long_writes],
-                             key=lambda f: f["time"])
+        # A lease that a shifted clock has written is wrong until its extension.
+        faults = [{**f, "time": f["time"] + LEASE / 2}
+                  if f["kind"] == "shift_clock" else f
+                  for f in history.events["fault"]]
+        self.faults = sorted([*faults, *long_writes], key=lambda f: f["time"])
         self.locks = [f for f in self.faults if f["kind"] in LOCKS]
         self.kills = [f for f in self.faults if f["kind"] in KILLS]
         self.ends = [fault["time"] for fault in self.faults]
@@ -257,15 +260,11 @@ def concurrency_limit(history, tables):
 def rate_limit(history, tables):
     """Three seconds' starts take two at least: a handler may start late."""
     excuses = Excuses(history)
-    drains = [f for f in history.events["fault"] if f["kind"] == "drain"]
     count = 3 * STARTS_A_SECOND
     for key, runs in runs_by_key(history, tables, {"paced"}):
         for at, (first, last) in enumerate(zip(runs, runs[count:])):
-            # A process that stops takes its recent starts with it.
             if (last.start - first.start < 2
-                    and not excuses.find(*runs[at:at + count + 1])
-                    and not any(f["begun"] < last.start
-                                and first.start < f["time"] for f in drains)):
+                    and not excuses.find(*runs[at:at + count + 1])):
                 yield f"{key} had {count} starts from {first} to {last}"
 
 
