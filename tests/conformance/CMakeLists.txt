@@ -62,6 +62,7 @@ if(INBOX_ACTORS AND INBOX_POSTGRES AND INBOX_SQLITE)
       claims/wait_reason_test.cpp
       control/rate_table_test.cpp
       control/scopes_test.cpp
+      control/shared_control_test.cpp
       ingest/ingest_test.cpp
       jobs/admin_test.cpp
       jobs/debounce_test.cpp
