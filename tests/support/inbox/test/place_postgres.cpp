@@ -1,3 +1,6 @@
+#include <cstdlib>
+#include <mutex>
+
 #include <pqxx/pqxx>
 
 #include "inbox/postgres/pool.hpp"
@@ -7,15 +10,53 @@ namespace inbox::test {
 
 namespace {
 
-class postgres_client final : public raw_database {
+using owned_connection = std::unique_ptr<pqxx::connection>;
+
+/// Keeps one connection to the shared server for this program's next client.
+/// A new one costs the server more than most tests' statements do.
+class spare_connection {
 public:
-  postgres_client(const std::string& url, const std::string& schema)
-    : link_{url} {
-    run("SET TIME ZONE 'UTC'; SET search_path = " + schema);
+  owned_connection take(const std::string& url) {
+    const std::lock_guard lock{mutex_};
+    return idle_ && is_shared(url) ? std::move(idle_)
+                                   : std::make_unique<pqxx::connection>(url);
   }
 
+  /// Ends its transaction, locks and settings, as closing it would.
+  void put_back(const std::string& url, owned_connection used) {
+    if (!is_shared(url))
+      return;
+    try {
+      pqxx::nontransaction tx{*used};
+      tx.exec("SET client_min_messages = error; ROLLBACK");
+      tx.exec("DISCARD ALL");
+    } catch (const std::exception&) {
+      return; // the test has cut it
+    }
+    const std::lock_guard lock{mutex_};
+    idle_ = std::move(used);
+  }
+
+private:
+  static bool is_shared(const std::string& url) {
+    const char* shared = std::getenv("INBOX_TEST_POSTGRES_URL");
+    return shared != nullptr && url == shared;
+  }
+
+  std::mutex mutex_;
+  owned_connection idle_;
+} spare;
+
+class postgres_client final : public raw_database {
+public:
+  postgres_client(std::string url, const std::string& schema)
+    : url_{std::move(url)}, link_{spare.take(url_)} {
+    run("SET TIME ZONE 'UTC'; SET search_path = " + schema);
+  }
+  ~postgres_client() override { spare.put_back(url_, std::move(link_)); }
+
   std::vector<raw_row> ask(const std::string& sql) override {
-    pqxx::nontransaction tx{link_};
+    pqxx::nontransaction tx{*link_};
     std::vector<raw_row> rows;
     for (const auto& r : tx.exec(sql)) {
       raw_row row;
@@ -43,7 +84,8 @@ public:
   }
 
 private:
-  pqxx::connection link_;
+  std::string url_;
+  owned_connection link_;
 };
 
 std::string encoded(std::string_view text) {
