@@ -164,7 +164,8 @@ endif()
 # CAF takes most of the time that a source of actors is compiled for.
 target_precompile_headers(inbox_actors PRIVATE
   <algorithm> <filesystem> <future> <map> <random> <ranges> <nlohmann/json.hpp>
-  <inbox/actors/caf.hpp> <inbox/statements/driver.hpp>)
+  <inbox/actors/caf.hpp> <inbox/actors/service.hpp> <inbox/admin.hpp>
+  <inbox/job_queue.hpp> <inbox/statements/driver.hpp> <inbox/workflow.hpp>)
 
 # For tests of services that use the others
 inbox_library(testing
@@ -175,6 +176,7 @@ inbox_library(testing
     inbox/testing/deliver.hpp
     inbox/testing/test_service.hpp
   PUBLIC inbox::actors)
+target_precompile_headers(inbox_testing REUSE_FROM inbox_actors)
 inbox_in_batches(inbox_testing)
 
 # Metrics as text need no HTTP server, so inbox::actors provides them.
@@ -232,6 +234,7 @@ if(INBOX_MONITOR)
       inbox/monitor/ui.hpp
     PUBLIC inbox::actors
     PRIVATE Httplib::httplib)
+  target_precompile_headers(inbox_monitor REUSE_FROM inbox_actors)
   inbox_in_batches(inbox_monitor)
 endif()
 

@@ -53,4 +53,5 @@ foreach(folder IN ITEMS unit simulation conformance features model costs faults 
 endforeach()
 
 inbox_reuse_headers(compat_receipts compat_standard fault_front fault_workload
-  history_workflows kill_victim model_driver shared_writes units_workload)
+  history_workflows inbox_scripted inbox_simulation inbox_stand kill_victim model_driver
+  shared_writes units_workload)

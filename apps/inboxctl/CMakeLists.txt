@@ -133,6 +133,10 @@ if(TARGET inbox::nodes)
   target_compile_definitions(inboxctl_parts PRIVATE INBOXCTL_WITH_NODES)
 endif()
 
+# A precompiled header needs the options with which it was made.
+set_target_properties(inboxctl_parts PROPERTIES POSITION_INDEPENDENT_CODE ON)
+target_precompile_headers(inboxctl_parts REUSE_FROM inbox_actors)
+
 # Only "commands" includes CLI11, which is slow to compile.
 inbox_in_batches(inboxctl_parts
   commands "^(adopt/|commands/|command_groups|command_line|completion|duration_option|manual|whole_number)")
