@@ -129,7 +129,7 @@ expected<void> connection::prepare(const shared_statements& statements) {
 trip_result connection::run(const trip& request, time_point now) {
   const store::lock_wait_limit limit{*this, request};
   // A new batch may have to wait for a claim that locks the running jobs that
-  // it passes, as those of releases before 0.4.0 do.
+  // it passes, as a custom claim can.
   if (request.locks == lock_rule::brief && !request.lock_wait
       && !request.settlements.empty())
     limit_lock_waits(150ms);
