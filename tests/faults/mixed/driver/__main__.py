@@ -263,8 +263,8 @@ def main():
     print(*problems or ["every rule holds, and notices its planted mistakes"],
           sep="\n")
     if problems:
-        print_evidence(history)
         save_server_files()
+        print_evidence(history)
         raise Failure(f"see {work}; INBOX_TEST_SEED={options.seed} repeats "
                       "the faults")
 

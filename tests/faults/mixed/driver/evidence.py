@@ -10,7 +10,6 @@ from .history import History, Run
 from .rules import Excuses, duplicates
 
 SECONDS_AROUND = 8
-MOST_LOG_LINES = 20
 
 
 def log_lines(process: str, since: float, until: float
@@ -20,7 +19,7 @@ def log_lines(process: str, since: float, until: float
     for line in log.splitlines():
         time, _, text = line.partition(" ")
         if time.replace(".", "", 1).isdigit() and since < float(time) < until:
-            yield float(time), f"{process}: {text[:300]}"
+            yield float(time), f"{process}: {text[:200]}"
 
 
 def timeline(history: History, earlier: Run, later: Run) -> list[str]:
@@ -32,8 +31,8 @@ def timeline(history: History, earlier: Run, later: Run) -> list[str]:
             name = f"{fault['kind']} {fault['target']}".strip()
             events += [(fault["begun"], f"{name} begins"),
                        (fault["time"], f"{name} ends")]
-    events += [*log_lines(earlier.process, earlier.start - 1, later.start + 1)
-               ][:MOST_LOG_LINES]
+    for process in {earlier.process, later.process}:
+        events += log_lines(process, earlier.start - 1, later.start + 1)
     return [f"{time - earlier.start:+6.2f} s {text}"
             for time, text in sorted(events)]
 

@@ -7,7 +7,7 @@ notice. Those that add runs put them after the last fault.
 import dataclasses
 
 from . import bank, operations, rules
-from .configuration import MOST_AT_ONCE, STARTS_A_SECOND
+from .configuration import LEASE, MOST_AT_ONCE, STARTS_A_SECOND
 from .history import Run
 
 
@@ -140,6 +140,15 @@ def repeat_a_finished_job_after_a_kill(history, _tables):
     return rules.duplicates_explained
 
 
+def repeat_a_job_well_after_a_clock_shift(history, _tables):
+    runs = [quiet_run(history), quiet_run(history, 2)]
+    history.runs["plain", confirmed_jobs(history, "plain")[0].name] = runs
+    end = runs[0].start - LEASE - 1.5
+    history.events["fault"].append({"kind": "shift_clock", "target": "worker-0",
+                                    "begun": end - 2, "time": end})
+    return rules.duplicates_explained
+
+
 def crash_a_service(history, _tables):
     history.events["exit"][-1] = {**history.events["exit"][-1], "code": -11}
     return rules.services_survive
@@ -202,6 +211,7 @@ MISTAKES = [
     exceed_the_rate, keep_a_unique_job_waiting, keep_a_unique_key_taken,
     repeat_a_slot, skip_a_slot, leave_a_workflow_waiting, fail_a_child,
     repeat_a_job_during_a_drain, repeat_a_finished_job_after_a_kill,
+    repeat_a_job_well_after_a_clock_shift,
     crash_a_service, cause_no_fault, run_no_workflow, swallow_the_last_request,
     run_a_stale_job, wait_for_a_backlog, lose_a_message, lose_a_follow_up,
     repeat_a_follow_up, *bank.MISTAKES, *operations.MISTAKES]

@@ -31,7 +31,7 @@ public:
       tx.exec("SET client_min_messages = error; ROLLBACK");
       tx.exec("DISCARD ALL");
     } catch (const std::exception&) {
-      return; // the test has cut it
+      return; // it is cut, or in a failed transaction
     }
     const std::lock_guard lock{mutex_};
     idle_ = std::move(used);
