@@ -487,11 +487,9 @@ endif()
 
 # Read by nearly every source of the project, and so compiled once.
 target_precompile_headers(inbox_core PRIVATE
-  <algorithm> <chrono> <condition_variable> <deque> <filesystem> <format> <functional>
-  <list> <map> <memory> <mutex> <optional> <ranges> <set> <sstream> <string> <thread>
-  <unordered_map> <vector> <nlohmann/json.hpp>
-  <inbox/statements/driver.hpp> <inbox/statements/writer.hpp> <inbox/store/executor.hpp>
-  <inbox/table/standard_table.hpp> <inbox/values/log.hpp>)
+  <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <mutex>
+  <optional> <ranges> <set> <sstream> <string> <thread> <unordered_map> <vector>
+  <nlohmann/json.hpp> <inbox/statements/driver.hpp>)
 
 # The sources that read or write JSON are all in "jobs", so that its parser is
 # compiled once.

@@ -49,7 +49,7 @@ std::string every_byte() {
 }
 
 /// A broker may add headers, so only those that were sent are compared.
-void check_whole(const message_list& sent, const message_list& received) {
+void check_whole(const outgoing_list& sent, const outgoing_list& received) {
   for (const auto& original : sent) {
     const auto copy = std::ranges::find(received, original.message_id,
                                         &outgoing::message_id);
@@ -68,7 +68,7 @@ void check_whole(const message_list& sent, const message_list& received) {
 }
 
 /// Sends until the broker confirms. Each failure must be transient.
-void send_after_outage(sink& target, const message_list& batch) {
+void send_after_outage(sink& target, const outgoing_list& batch) {
   const auto deadline = std::chrono::steady_clock::now() + 90s;
   for (;;) {
     const auto result = target.send(batch, {}).at(0);
@@ -142,7 +142,7 @@ CAF_TEST(odd text arrives whole or is rejected and injects nothing) {
   const auto results = output->send(batch, {});
   CAF_REQUIRE_EQUAL(results.size(), batch.size());
   CAF_CHECK(is_confirmed(results.back()));
-  message_list confirmed;
+  outgoing_list confirmed;
   for (std::size_t i = 0; i < batch.size(); ++i)
     if (is_confirmed(results[i]))
       confirmed.push_back(batch[i]);
@@ -181,7 +181,7 @@ CAF_TEST(several batches are in flight and each keeps its order) {
   threads.clear();
   for (const auto& each : results)
     CAF_REQUIRE_EQUAL(std::ranges::count_if(each, is_confirmed), size);
-  std::map<int, message_list> by_sender;
+  std::map<int, outgoing_list> by_sender;
   for (const auto& message : read_back(std::size_t{senders} * size))
     by_sender[std::stoi(message.payload) / size].push_back(message);
   for (int i = 0; i < senders; ++i)
@@ -356,7 +356,7 @@ CAF_TEST(a source returns a short batch at once and obeys a stop) {
   require_confirmed(*output, numbered(0, 1));
   CAF_CHECK_EQUAL(unbox(reader->receive(100, 1h, {})).size(), 1u);
   unbox(reader->acknowledge());
-  expected<message_list> batch;
+  expected<outgoing_list> batch;
   {
     const std::jthread waiting{[&](const std::stop_token& stop) {
       batch = reader->receive(100, 1h, stop);

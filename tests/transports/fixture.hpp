@@ -9,7 +9,7 @@
 
 namespace inbox::test {
 
-using message_list = std::vector<outgoing>;
+using outgoing_list = std::vector<outgoing>;
 using text_list = std::vector<std::string>;
 
 inline bool mentions(std::string_view text, std::string_view part) {
@@ -31,14 +31,14 @@ inline bool is_outage(const send_result& result) {
          || result.status == send_status::unknown;
 }
 
-inline text_list ids_of(const message_list& messages) {
+inline text_list ids_of(const outgoing_list& messages) {
   text_list ids;
   for (const auto& message : messages)
     ids.push_back(message.message_id);
   return ids;
 }
 
-inline void require_confirmed(sink& target, const message_list& batch) {
+inline void require_confirmed(sink& target, const outgoing_list& batch) {
   const auto results = target.send(batch, {});
   CAF_REQUIRE_EQUAL(results.size(), batch.size());
   for (const auto& result : results)
@@ -48,7 +48,7 @@ inline void require_confirmed(sink& target, const message_list& batch) {
 
 /// Waits for a batch that is not empty, and does not acknowledge it. An error
 /// is retried, since the broker may just have restarted.
-inline message_list next_batch(source& reader, std::size_t limit) {
+inline outgoing_list next_batch(source& reader, std::size_t limit) {
   const auto deadline = std::chrono::steady_clock::now() + 90s;
   for (;;) {
     auto batch = reader.receive(limit, 1s, {});
@@ -62,8 +62,8 @@ inline message_list next_batch(source& reader, std::size_t limit) {
 }
 
 /// Receives and acknowledges this many messages.
-inline message_list consume(source& reader, std::size_t count) {
-  message_list all;
+inline outgoing_list consume(source& reader, std::size_t count) {
+  outgoing_list all;
   while (all.size() < count) {
     for (auto& message : next_batch(reader, count - all.size()))
       all.push_back(std::move(message));
@@ -81,8 +81,8 @@ inline bool has_notice(source& reader, std::string_view part) {
 /// A new topic on the plain broker, and a sink for it.
 struct transport_fixture {
   /// Messages of one key, with the ids TOPIC-first, TOPIC-(first + 1), ...
-  message_list numbered(int first, int count) const {
-    message_list batch;
+  outgoing_list numbered(int first, int count) const {
+    outgoing_list batch;
     for (int number = first; number < first + count; ++number)
       batch.push_back({.name = topic,
                        .payload = std::to_string(number),
@@ -105,7 +105,7 @@ struct transport_fixture {
     return unbox(make_source(broker.url(), {.topic = topic, .group = group}));
   }
 
-  message_list read_back(std::size_t count) const {
+  outgoing_list read_back(std::size_t count) const {
     return consume(*new_source(), count);
   }
 

@@ -17,7 +17,7 @@ struct webhook_fixture : transport_fixture {
     return sink_at(broker.url())->send(batch, {}).at(0);
   }
 
-  message_list logged() const {
+  outgoing_list logged() const {
     return unbox(new_source()->receive(1000, 0s, {}));
   }
 

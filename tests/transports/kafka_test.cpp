@@ -152,7 +152,7 @@ CAF_TEST(the cluster in INBOX_TEST_KAFKA_URL or else the mock relays in order) {
   require_confirmed(*sink_at(url), batch);
   const auto reader = unbox(
     make_source(url, {.topic = "inbox-test", .group = "inbox-test"}));
-  message_list ours; // Earlier runs may have left messages.
+  outgoing_list ours; // Earlier runs may have left messages.
   while (ours.size() < batch.size()) {
     for (const auto& message : next_batch(*reader, 1000))
       if (message.message_id.starts_with(run))

@@ -56,7 +56,7 @@ CAF_TEST(no subject and no header gives the server a command) {
   for (const auto& name :
        text_list{"$JS.API.STREAM.DELETE." + topic, "", "a b", "a\r\nPING",
                  "a.*", "a..b", std::string(5000, 'a')})
-    CAF_CHECK(output->send(message_list{{.name = name}}, {}).at(0).status
+    CAF_CHECK(output->send(outgoing_list{{.name = name}}, {}).at(0).status
               == send_status::rejected);
   const auto read = read_back(4);
   for (std::size_t i = 0; i < batch.size(); ++i)
@@ -77,7 +77,7 @@ CAF_TEST(a denied subject does not wait for the timeout) {
   auto& secure = test_broker::secure();
   const auto sink = unbox(make_sink(secure.url(), {.timeout = 1h}));
   const auto results = sink->send(
-    message_list{{.name = "forbidden"}, {.name = secure.new_topic()}}, {});
+    outgoing_list{{.name = "forbidden"}, {.name = secure.new_topic()}}, {});
   CAF_CHECK(results.at(0).status == send_status::retry_later);
   CAF_CHECK(is_confirmed(results.at(1)));
 }

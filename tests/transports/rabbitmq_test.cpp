@@ -61,7 +61,7 @@ CAF_TEST(invalid URLs are refused) {
 
 CAF_TEST(each return and each confirm reaches its own message) {
   auto batch = numbered(0, 600);
-  message_list routed;
+  outgoing_list routed;
   for (std::size_t i = 0; i < batch.size(); ++i) {
     if (i % 3 == 1)
       batch[i].name = "missing";

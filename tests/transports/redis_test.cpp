@@ -63,7 +63,7 @@ CAF_TEST(a stream is trimmed only on request) {
 CAF_TEST(a full server is an outage and a wrong type concerns one message) {
   cli({"SET", "text", "x"});
   const auto results = output->send(
-    message_list{{.name = "text"}, {.name = topic}}, {});
+    outgoing_list{{.name = "text"}, {.name = topic}}, {});
   CAF_CHECK(results.at(0).status == send_status::retry_later);
   CAF_CHECK(is_confirmed(results.at(1)));
   cli({"CONFIG", "SET", "maxmemory", "1"});

@@ -44,7 +44,7 @@ struct queue_fixture : actor_fixture {
 
   void start_queue() {
     using namespace actors;
-    queue_settings q;
+    actors::queue_settings q;
     q.statements = of;
     q.target = actor_handler{spawn_handler()};
     if (of->of().keeps_session())

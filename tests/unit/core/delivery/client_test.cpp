@@ -75,7 +75,7 @@ struct fixture {
   std::shared_ptr<lender> from = std::make_shared<lender>();
 };
 
-void ask(std::string_view, shop_client& by) {
+void query(std::string_view, shop_client& by) {
   ++by->queries;
 }
 
@@ -128,13 +128,13 @@ CAF_TEST(C-208 a transaction cannot be kept beyond the call) {
 
 CAF_TEST(C-236 a handler without a connection does not begin) {
   from->is_lent = true;
-  CAF_CHECK(refusal(run(adapt(ask))).code() == errc::not_started);
+  CAF_CHECK(refusal(run(adapt(query))).code() == errc::not_started);
   CAF_CHECK_EQUAL(from->of.queries, 0);
 }
 
 CAF_TEST(a handler that leaves something undone is not acknowledged) {
   from->fault = left_open();
-  CAF_CHECK(refusal(run(adapt(ask))) == left_open());
+  CAF_CHECK(refusal(run(adapt(query))) == left_open());
   // One that failed has said why.
   CAF_CHECK(refusal(run(adapt(ask_and_throw))).message().find("is locked")
             != std::string::npos);
@@ -143,7 +143,7 @@ CAF_TEST(a handler that leaves something undone is not acknowledged) {
 CAF_TEST(a write that would wait for its own handler explains the exception) {
   from->fault = failure{errc::would_block_itself, "use the transaction"};
   CAF_CHECK(refusal(run(adapt(ask_and_throw))) == *from->fault);
-  CAF_CHECK(unbox(run(adapt(ask))) == ack()); // which the handler has caught
+  CAF_CHECK(unbox(run(adapt(query))) == ack()); // which the handler has caught
 }
 
 CAF_TEST(a handler of a batch has a connection too) {
@@ -170,7 +170,7 @@ CAF_TEST(a handler of a batch has a connection too) {
 
 CAF_TEST(outside of a service nobody lends a connection) {
   from = nullptr;
-  CAF_CHECK(refusal(run(adapt(ask))).code() == errc::handler_failed);
+  CAF_CHECK(refusal(run(adapt(query))).code() == errc::handler_failed);
 }
 
 CAF_TEST_FIXTURE_SCOPE_END()
