@@ -161,7 +161,7 @@ private:
 
   inbox::workflow<> await_child(inbox::steps& steps) {
     const auto begun = co_await steps.step("begin", [] { return stamp{}; });
-    co_await steps.child<int>("child", jobs_, begun);
+    or_exit(co_await steps.child<int>("child", jobs_, begun));
     arrive(begun);
   }
 
